@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "bench.h"
-#include "litigation/claim_json.h"
+#include "litigation/claim_result_json.h"
 
 #define VECTORS "tests/vectors/calc.jsonl"
 #define PEER    "tests/litigation/second_claim.py"
@@ -65,7 +65,7 @@ static void answer_once(const struct buf *question)
     must_ok(claim_calculate_from_json(buf_bytes(question), &memory, &refusals, &result));
     struct claim_json_writer writer = {.steps = {.result = &result}};
     out.n = 0;
-    for (bool more = true; more;) must_ok(claim_json_writer_next(&writer, &out, &more));
+    for (bool more = true; more;) must_ok(claim_json_write_next_chunk(&writer, &out, &more));
 }
 
 static uint64_t measure(const struct buf *asked, size_t n)

@@ -11,14 +11,14 @@ enum { TURNS = 5, TURN_US = 200000, NOW = 1797816600, BAR = 1500, TEXT_MAX = 409
 static const char base[] = "https://court.example", target[] = "/v1/filings";
 
 struct work {
-    struct http_key  key;
-    struct http_head head;
-    EVP_PKEY        *pkey;
-    uint8_t          text[TEXT_MAX], der[256];
-    size_t           text_n, der_n;
+    struct http_signing_key key;
+    struct http_head        head;
+    EVP_PKEY               *pkey;
+    uint8_t                 text[TEXT_MAX], der[256];
+    size_t                  text_n, der_n;
 };
 
-static enum gz_err find_key(void *ctx, struct bytes keyid, struct http_key *out)
+static enum gz_err find_key(void *ctx, struct bytes keyid, struct http_signing_key *out)
 {
     (void)keyid;
     *out = ((const struct work *)ctx)->key;
@@ -110,7 +110,7 @@ static void prepare(const char *folder, struct work *w, char text[TEXT_MAX])
 int main(int argc, char **argv)
 {
     static char        text[TEXT_MAX];
-    static struct work w = {.key = {.first = {2026, 1, 1}, .last = {2026, 12, 31}}};
+    static struct work w = {.key = {.valid_from = {2026, 1, 1}, .valid_until = {2026, 12, 31}}};
     uint64_t           ours = 0, theirs = 0;
     must(argc == 2);
     prepare(argv[1], &w, text);

@@ -37,7 +37,7 @@ static uint64_t measure(struct bench *b, size_t from, size_t until)
         for (; spent < TURN_US; spent = clock_us(CLOCK_PROCESS_CPUTIME_ID) - start, count++)
             for (size_t i = from; i < until; i++) {
                 b->pdf.n = 0;
-                must_ok(paper_render_pdf(b->fonts, &b->papers[i], &b->pdf));
+                must_ok(court_document_render_pdf(b->fonts, &b->papers[i], &b->pdf));
             }
         const uint64_t rate = per_second(count, spent);
         best = rate > best ? rate : best;

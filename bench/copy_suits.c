@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "app/litigation/history/loan_settlement.h"
+#include "app/litigation/history/repayment_settlement_store.h"
 #include "app/litigation/suit/filing_encryption.h"
 #include "app/record/loan_text_encryption.h"
 #include "base/beijing.h"
@@ -20,8 +20,8 @@
 #include "store/evidence/matter.h"
 #include "store/litigation/filing.h"
 #include "store/litigation/filing_todo.h"
-#include "store/litigation/list_entry_cache.h"
-#include "store/litigation/suit.h"
+#include "store/litigation/loan_and_suit_list_cache.h"
+#include "store/litigation/suit_table.h"
 
 enum { OF_A_BATCH = 100, PLAN_PARTS = 12, PART_FEN = 800000, MONTH_DAYS = 30 };
 
@@ -111,13 +111,13 @@ static enum gz_err copy_suit(struct copying *x, int64_t suit_id, int64_t matter_
     TRY(suit_get_by_id(x->db, suit_id, &original));
     const struct bytes reference = bytes_str(original.reference);
     TRY(loan_text_decrypt(&x->bank, x->db, original.matter_id, reference,
-                          buf_bytes(&original.sealed), &text));
+                          buf_bytes(&original.encrypted_draft), &text));
     s = original;
-    s.sealed = (struct buf){0};
+    s.encrypted_draft = (struct buf){0};
     s.matter_id = matter_id;
     (void)snprintf(s.reference, sizeof s.reference, "COPY-%09lld", (long long)matter_id);
     TRY(loan_text_encrypt(&x->bank, x->db, matter_id, bytes_str(s.reference), buf_bytes(&text),
-                          &s.sealed));
+                          &s.encrypted_draft));
     TRY(suit_add(x->db, &s));
     return copy_filing(x, reference, &s);
 }
@@ -135,21 +135,21 @@ static enum gz_err open_copying(const char *config, struct copying *x, struct bu
 /* The first instalments are spread over a month. The bank's next look fills in the loan's names. */
 static enum gz_err add_plan(struct copying *x, int64_t loan_id)
 {
-    DEFER(loan_settlement_fini) struct loan_settlement s = {0};
-    struct settlement_instalment                       plan[PLAN_PARTS];
-    const struct date                                  today = date_in_beijing(clock_now());
+    DEFER(repayment_settlement_fini) struct repayment_settlement s = {0};
+    struct settlement_instalment                                 plan[PLAN_PARTS];
+    const struct date  today = date_in_beijing(clock_now());
     const struct money sum = money_of_fen((int64_t)PLAN_PARTS * PART_FEN);
-    TRY(loan_settlement_read(&x->bank, x->db, loan_id, &s));
+    TRY(repayment_settlement_read(&x->bank, x->db, loan_id, &s));
     for (int64_t i = 0; i < PLAN_PARTS; i++) {
         plan[i].on = date_of_days(date_to_days(today) + 2 + loan_id % MONTH_DAYS + i * MONTH_DAYS);
         plan[i].amount = money_of_fen(PART_FEN);
     }
     s.agreed = (struct settlement_offer){1, plan, PLAN_PARTS, sum, sum, today, true, true};
     s.agreed_on = today;
-    s.machine = (struct settlement){SETTLEMENT_AGREED, clock_now(), s.agreed, s.agreed};
-    s.standing = settlement_offer_progress(&s.agreed, 0, NULL);
-    TRY(loan_settlement_write(&x->bank, x->db, &s, 0, 0));
-    return list_entry_invalidate_loan(x->db, loan_id);
+    s.state_machine = (struct loan_settlement){SETTLEMENT_AGREED, clock_now(), s.agreed, s.agreed};
+    s.progress = settlement_offer_payment_status(&s.agreed, 0, NULL);
+    TRY(repayment_settlement_write(&x->bank, x->db, &s, 0, 0));
+    return list_cache_invalidate_loan(x->db, loan_id);
 }
 
 static enum gz_err add_plans(const char *config, const char *count, struct buf *why)

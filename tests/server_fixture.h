@@ -6,8 +6,8 @@
 #include <unistd.h>
 
 #include "check.h"
-#include "store/db/pg_dialect.h"
-#include "store/db/pg_link.h"
+#include "store/db/pg_sql_translation.h"
+#include "store/db/pg_reconnecting_link.h"
 #include "store/db/pg_schema.h"
 #include "store/db/statement.h"
 
@@ -65,12 +65,12 @@ static inline struct test_database server_make_bank(void)
     if (server_order(copy, d.name)) return d;
     assert_true(server_order("CREATE DATABASE %s", model.name));
     struct db *made = server_open(&model, DB_OF_BANK);
-    assert_ok(pg_link_run(made->link,
-                          "CREATE FUNCTION zeroblob(int) RETURNS bytea"
-                          " RETURN decode(repeat('00', $1), 'hex');"
-                          "CREATE FUNCTION randomblob(int) RETURNS bytea"
-                          " RETURN substr(sha512(random()::text::bytea), 1, $1)",
-                          NULL));
+    assert_ok(pg_link_run_sql(made->link,
+                              "CREATE FUNCTION zeroblob(int) RETURNS bytea"
+                              " RETURN decode(repeat('00', $1), 'hex');"
+                              "CREATE FUNCTION randomblob(int) RETURNS bytea"
+                              " RETURN substr(sha512(random()::text::bytea), 1, $1)",
+                              NULL));
     db_close(&made);
     assert_true(server_order(copy, d.name));
     return d;
@@ -88,7 +88,7 @@ static inline enum gz_err alter_rows(struct db *on, const char *sql)
     if (!db_is_on_server(on)) return db_error(on, sqlite3_exec(on->c, sql, NULL, NULL, NULL));
     TRY(pg_translate_sql_fragment(bytes_str(sql), NULL, &text));
     TRY(buf_add_byte(&text, 0));
-    return pg_link_run(on->link, (const char *)text.p, NULL);
+    return pg_link_run_sql(on->link, (const char *)text.p, NULL);
 }
 
 /* A write that a constraint refuses, after which the test goes on in the same transaction. */
@@ -103,7 +103,7 @@ static inline enum gz_err alter_rows(struct db *on, const char *sql)
 static inline int64_t server_count_calls(struct db *on)
 {
     DEFER(pg_result_free) PGresult *r = NULL;
-    assert_ok(pg_link_run(
+    assert_ok(pg_link_run_sql(
         on->link, "SELECT sum(generic_plans + custom_plans) FROM pg_prepared_statements", &r));
     return pg_result_first_int64(r);
 }

@@ -2,7 +2,7 @@
 """Built pages as C: `embed-pages.py DIST GZIP OUT`.
 
 Each file below DIST is compressed into the folder GZIP, from where the assembler takes it; OUT
-defines page_files of src/api/page_files.h.
+defines page_files of src/api/embedded_web_files.h.
 """
 import gzip
 import shutil
@@ -12,7 +12,7 @@ from pathlib import Path
 TYPES = {".html": "text/html; charset=utf-8", ".js": "text/javascript", ".css": "text/css",
          ".svg": "image/svg+xml", ".wasm": "application/wasm", ".json": "application/json",
          ".webmanifest": "application/manifest+json", ".png": "image/png"}
-HEADER = '#include "api/page_files.h"\n\n'
+HEADER = '#include "api/embedded_web_files.h"\n\n'
 
 
 def incbin(number: int, path: Path) -> str:

@@ -3,9 +3,9 @@
 #include <stdio.h>
 
 #include "compliance/consent.h"
-#include "compliance/metric_rule.h"
-#include "compliance/permission.h"
-#include "litigation/screening_result.h"
+#include "compliance/metric_alarm_thresholds.h"
+#include "compliance/permission_table.h"
+#include "litigation/prefiling_screening_results.h"
 #include "process/court_config.h"
 
 /* These columns are only for the reference pages, so the program's own rows leave them out. */
@@ -79,8 +79,8 @@ static json_t *metric_json(enum metric m)
                                         [METRIC_RATIO] = "gauge"};
     static const char *const signs[] = {
         [METRIC_OVER] = ">", [METRIC_FROM] = "≥", [METRIC_UNDER] = "<", [METRIC_UP_TO] = "≤"};
-    const struct metric_row *row = metric_row_of(m);
-    json_t                  *thresholds = json_object();
+    const struct metric_definition *row = metric_definition_of(m);
+    json_t                         *thresholds = json_object();
     for (enum alarm_level level = ALARM_YELLOW; level < ALARM_LEVELS; level++)
         if (row->thresholds[level] != METRIC_NEVER)
             json_object_set_new(thresholds, alarm_level_label(level),
@@ -103,15 +103,15 @@ static json_t *metrics_json(void)
 static json_t *findings_json(void)
 {
     json_t *list = json_array();
-    for (enum screening_code f = 0; f < SCREENING_CODES_N; f++) {
-        const struct screening_definition *row = screening_definition(f);
+    for (enum screening_finding_code f = 0; f < SCREENING_CODES_N; f++) {
+        const struct screening_finding_definition *row = screening_finding_definition_of(f);
         json_array_append_new(list, json_pack("{ss ss ss ss ss ss ss ss ss}", "source",
                                               screening_source_name(row->source), "code", row->code,
-                                              "grade", screening_level_name(row->level), "level",
-                                              screening_level_label(row->level), "who",
-                                              screening_resolved_by_name(row->who), "title",
-                                              row->title, "says", row->says, "effect", row->effect,
-                                              "remedy", row->remedy));
+                                              "grade", screening_severity_name(row->level), "level",
+                                              screening_severity_label(row->level), "who",
+                                              screening_resolved_by_name(row->resolved_by), "title",
+                                              row->title, "says", row->message, "effect",
+                                              row->effect, "remedy", row->remedy));
     }
     return list;
 }

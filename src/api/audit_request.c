@@ -3,47 +3,47 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "api/page_session.h"
-#include "api/request_reason.h"
+#include "api/login_session.h"
+#include "api/stated_reason_parser.h"
 #include "app/audit_note.h"
 #include "compliance/audit_name.h"
 #include "host/host.h"
 #include "host/http_observer.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 #include "store/db/commit_hook.h"
 
-enum { CUSTOMER_DOORS = AT_PHONE | AT_PARTY_PAGES };
+enum { CUSTOMER_LISTENERS = AT_CUSTOMER_PAGES | AT_PARTY_PAGES };
 
 struct audited_request {
     struct audit_note   note;
     const struct route *route; /* NULL: the request is not audited. */
-    enum route_listener door;
-    size_t              written; /* The number of audit lines already committed. */
+    enum route_listener listener;
+    size_t              committed_lines_n; /* The number of audit lines already committed. */
 };
 
 static struct db_pool                       *audit_pool;
 static struct audit_queue                   *waiting_lines;
 static _Thread_local struct audited_request *current_request;
 
-/* --- kinds of actions ------------------------------------------------------------------------- */
+/* --- classifying actions and routes for the audit log ----------------------------------------- */
 
-static bool is_search(enum act act)
+static bool is_search_action(enum act act)
 {
     return act == ACT_LOAN_FIND || act == ACT_EVIDENCE_FIND || act == ACT_LOG_READ;
 }
 
-static bool reads_caller_chosen_loans(enum act act)
+static bool action_reads_specific_loans(enum act act)
 {
     return act == ACT_SUIT_READ || act == ACT_EVIDENCE_PROVE || act == ACT_EVIDENCE_DISCLOSE;
 }
 
 /* Returns whether the route changes nothing. The HTTP method alone does not show that, because
  * commands and searches read by POST. */
-static bool only_reads(const struct route *route)
+static bool is_read_only_route(const struct route *route)
 {
     const enum act act = route->act;
-    return route->name[0] == 'G' || is_search(act) || reads_caller_chosen_loans(act) ||
+    return route->name[0] == 'G' || is_search_action(act) || action_reads_specific_loans(act) ||
            act == ACT_SUIT_LIST || act == ACT_DESK_READ || act == ACT_ROBOT_READ;
 }
 
@@ -51,7 +51,7 @@ static bool only_reads(const struct route *route)
  * saving a draft, because a defendant's page saves one at every pause in typing. */
 static bool is_logged_hourly(const struct route *route)
 {
-    return only_reads(route) || route->budget == BUDGET_DRAFT;
+    return is_read_only_route(route) || route->budget == BUDGET_DRAFT;
 }
 
 /* Returns whether a successful request to this route needs no audit line, because the evidence
@@ -63,7 +63,7 @@ static bool is_unlogged_on_success(const struct route *route)
 
 /* Returns whether the request discloses or exports data. Its reply is sent only after its audit
  * line is on disk. */
-static bool discloses_data(const struct audited_request *a)
+static bool request_discloses_data(const struct audited_request *a)
 {
     const enum act act = a->route->act;
     return act == ACT_REVEAL || act == ACT_LOG_TAKE || act == ACT_LIST_SAVE ||
@@ -71,128 +71,133 @@ static bool discloses_data(const struct audited_request *a)
            (act == ACT_EVIDENCE_DISCLOSE && a->note.entry.reason[0] != 0);
 }
 
-/* --- details taken from the request ----------------------------------------------------------- */
+/* --- filling an audit entry from the HTTP request --------------------------------------------- */
 
-static const char *listener_name(enum route_listener door)
+static const char *listener_name(enum route_listener listener)
 {
-    if ((door & (AT_BANK_PAGES | AT_COURT_PAGES)) != 0) return "pages";
-    if ((door & (AT_BANK_SOCKET | AT_COURT_SOCKET)) != 0) return "command";
-    if (door == AT_PHONE) return "phone";
-    if (door == AT_PARTY_PAGES) return "party";
-    return door == AT_ROBOT_SOCKET ? "robot" : "api";
+    if ((listener & (AT_BANK_PAGES | AT_COURT_PAGES)) != 0) return "pages";
+    if ((listener & (AT_BANK_SOCKET | AT_COURT_SOCKET)) != 0) return "command";
+    if (listener == AT_CUSTOMER_PAGES) return "phone";
+    if (listener == AT_PARTY_PAGES) return "party";
+    return listener == AT_ROBOT_SOCKET ? "robot" : "api";
 }
 
-/* Copies the event name `word` into the audit entry, but only if it looks like an identifier. The
- * body of a refused request may contain anything. */
-static void set_audit_event(const char *word, struct audit_entry *entry)
+/* Copies the event name into the audit entry, but only if the name looks like an identifier,
+ * because it comes from a request body that may contain anything. */
+static void set_audit_event_name(const char *event_name, struct audit_entry *entry)
 {
-    if (word[strspn(word, "abcdefghijklmnopqrstuvwxyz_-")] == 0)
-        audit_copy_text(bytes_str(word), entry->event, sizeof entry->event);
+    if (event_name[strspn(event_name, "abcdefghijklmnopqrstuvwxyz_-")] == 0)
+        audit_copy_text(bytes_str(event_name), entry->body_action, sizeof entry->body_action);
 }
 
-/* Returns the number of the object that the request is about. For customers and defendants only the
- * path counts: otherwise they could add an arbitrary reference and give each read an audit line of
- * its own. */
-static struct bytes requested_object_number(const struct http_request *r, const json_t *body,
-                                            const struct routed *found)
+/* Returns the ID or reference of the object that the request is about, for the audit log. For
+ * customers and defendants it is taken only from the path. Otherwise they could flood the log by
+ * adding a different reference to each read. */
+static struct bytes requested_object_reference(const struct http_request *r, const json_t *body,
+                                               const struct routed *matched_route)
 {
-    const struct bytes in_path = found->names[strstr(found->route->name, "{organisation}") ? 1 : 0];
-    const char        *in_query = http_query(r, "reference");
-    if (in_path.n > 0 || (found->route->doors & CUSTOMER_DOORS) != 0) return in_path;
+    const struct bytes in_path =
+        matched_route->names[strstr(matched_route->route->name, "{organisation}") ? 1 : 0];
+    const char *in_query = http_query(r, "reference");
+    if (in_path.n > 0 || (matched_route->route->doors & CUSTOMER_LISTENERS) != 0) return in_path;
     return in_query != NULL ? bytes_str(in_query) : json_member_bytes(body, "reference");
 }
 
-struct audit_detail_source {
+struct audit_request_inputs {
     const struct http_request *request;
     const json_t              *body;
-    const struct routed       *found;
+    const struct routed       *matched_route;
 };
 
-static struct bytes path_placeholder_value(const struct routed *found, struct bytes placeholder)
+static struct bytes path_placeholder_value(const struct routed *matched_route,
+                                           struct bytes         placeholder)
 {
     size_t i = 0;
-    for (const char *at = found->route->name; (at = strchr(at, '{')) != NULL; at++, i++)
-        if (bytes_starts(bytes_str(at), placeholder)) return found->names[i];
+    for (const char *at = matched_route->route->name; (at = strchr(at, '{')) != NULL; at++, i++)
+        if (bytes_starts(bytes_str(at), placeholder)) return matched_route->names[i];
     return (struct bytes){0};
 }
 
-static struct bytes read_audit_detail_value(void *ctx, struct bytes source)
+static struct bytes read_request_value_for_audit(void *ctx, struct bytes selector)
 {
-    const struct audit_detail_source *s = ctx;
-    if (source.p[0] == '{') return path_placeholder_value(s->found, source);
-    if (source.p[0] == '?') {
+    const struct audit_request_inputs *s = ctx;
+    if (selector.p[0] == '{') return path_placeholder_value(s->matched_route, selector);
+    if (selector.p[0] == '?') {
         char name[AUDIT_WORD_SIZE];
-        audit_copy_text(bytes_slice(source, 1, source.n), name, sizeof name);
+        audit_copy_text(bytes_slice(selector, 1, selector.n), name, sizeof name);
         const char *value = http_query(s->request, name);
         return bytes_str(value == NULL ? "" : value);
     }
     if (s->body == NULL) return (struct bytes){0};
-    const json_t *member = json_object_getn(s->body, (const char *)source.p, source.n);
+    const json_t *member = json_object_getn(s->body, (const char *)selector.p, selector.n);
     if (json_is_string(member)) return bytes_str(json_string_value(member));
     return bytes_str(member == NULL || json_is_null(member) || json_is_false(member) ? "" : "true");
 }
 
-static const struct audit_name *name_of_entry(const struct audit_entry *x)
+static const struct audit_action_display_name *audit_action_name_of_entry(
+    const struct audit_entry *entry)
 {
-    return audit_name_of((struct audit_action){x->route, x->event, x->detail});
+    return audit_action_find_display_name(
+        (struct logged_action_key){entry->route, entry->body_action, entry->detail});
 }
 
-const char *audit_request_label(void)
+const char *audit_request_action_label(void)
 {
-    const struct audited_request *a = current_request;
-    const struct audit_name      *name =
-        a != NULL && a->route != NULL ? name_of_entry(&a->note.entry) : NULL;
+    const struct audited_request           *a = current_request;
+    const struct audit_action_display_name *name =
+        a != NULL && a->route != NULL ? audit_action_name_of_entry(&a->note.entry) : NULL;
     return name == NULL ? NULL : name->label;
 }
 
-void audit_request_set_route(enum route_listener door, const struct http_request *r,
-                             const json_t *body, const struct routed *found)
+void audit_request_set_route(enum route_listener listener, const struct http_request *r,
+                             const json_t *body, const struct routed *matched_route)
 {
     struct audited_request *a = current_request;
-    const struct route     *route = found->route;
-    if (a == NULL || a->note.is_admitted || route->act == ACT_OPEN) return;
-    if (route->act == ACT_SESSION && only_reads(route)) return;
+    const struct route     *route = matched_route->route;
+    if (a == NULL || a->note.is_access_granted || route->act == ACT_OPEN) return;
+    if (route->act == ACT_SESSION && is_read_only_route(route)) return;
     DEFER(buf_fini) struct buf reason = {0};
     struct audit_entry        *x = &a->note.entry;
     a->route = route;
-    a->door = door;
+    a->listener = listener;
     x->act = permission_of(route->act)->name;
-    x->door = listener_name(door);
+    x->listener = listener_name(listener);
     x->route = route->name;
-    audit_copy_text(page_client_address(r), x->from, sizeof x->from);
+    audit_copy_text(request_client_ip_address(r), x->from, sizeof x->from);
     audit_copy_text(bytes_str(r->id), x->request, sizeof x->request);
-    audit_copy_text(requested_object_number(r, body, found), x->thing.number,
-                    sizeof x->thing.number);
-    set_audit_event(json_member_str(body, "act"), x);
-    x->detail = audit_detail_of(route->name, x->event, read_audit_detail_value,
-                                &(struct audit_detail_source){r, body, found});
+    audit_copy_text(requested_object_reference(r, body, matched_route), x->object.number,
+                    sizeof x->object.number);
+    set_audit_event_name(json_member_str(body, "act"), x);
+    x->detail =
+        audit_find_matching_condition(route->name, x->body_action, read_request_value_for_audit,
+                                      &(struct audit_request_inputs){r, body, matched_route});
     if (permission_of(route->act)->needs_reason &&
         request_read_stated_reason(r, body, &reason) == GZ_OK && reason.n > 0)
         audit_entry_set_reason(x, buf_bytes(&reason));
     a->note.wants_certificates =
         route->act == ACT_EVIDENCE_PROVE || route->act == ACT_EVIDENCE_DISCLOSE;
-    a->note.is_list =
-        only_reads(route) && x->thing.number[0] == 0 && !reads_caller_chosen_loans(route->act);
+    a->note.is_list = is_read_only_route(route) && x->object.number[0] == 0 &&
+                      !action_reads_specific_loans(route->act);
 }
 
-void audit_request_arrived(enum route_listener door, const struct http_request *r)
+void audit_request_arrived(enum route_listener listener, const struct http_request *r)
 {
     struct routed found;
-    (void)!route_find(door, r, NULL, &found);
+    (void)!route_find(listener, r, NULL, &found);
 }
 
-/* --- lines ------------------------------------------------------------------------------------ */
+/* --- writing audit log lines ------------------------------------------------------------------ */
 
 static size_t count_audit_lines(const struct audited_request *a)
 {
-    return a->note.things.n == 0 ? 1 : a->note.things.n / sizeof(struct audit_object);
+    return a->note.objects.n == 0 ? 1 : a->note.objects.n / sizeof(struct audit_object);
 }
 
-static struct audit_entry audit_entry_at(const struct audited_request *a, size_t i)
+static struct audit_entry audit_entry_for_line(const struct audited_request *a, size_t line_index)
 {
     struct audit_entry         entry = a->note.entry;
-    const struct audit_object *things = (const void *)a->note.things.p;
-    if (a->note.things.n > 0) entry.thing = things[i];
+    const struct audit_object *objects = (const void *)a->note.objects.p;
+    if (a->note.objects.n > 0) entry.object = objects[line_index];
     entry.at = clock_now();
     return entry;
 }
@@ -200,8 +205,8 @@ static struct audit_entry audit_entry_at(const struct audited_request *a, size_t
 static enum gz_err write_audit_lines(struct db *db, const struct audited_request *a)
 {
     TRY(a->note.failure);
-    for (size_t i = a->written; i < count_audit_lines(a); i++) {
-        const struct audit_entry entry = audit_entry_at(a, i);
+    for (size_t i = a->committed_lines_n; i < count_audit_lines(a); i++) {
+        const struct audit_entry entry = audit_entry_for_line(a, i);
         TRY(audit_entries_write(db, &entry, 1));
     }
     return GZ_OK;
@@ -209,11 +214,11 @@ static enum gz_err write_audit_lines(struct db *db, const struct audited_request
 
 static bool is_audited_in_transaction(const struct audited_request *a)
 {
-    return a->route != NULL && a->note.is_admitted && !is_logged_hourly(a->route) &&
+    return a->route != NULL && a->note.is_access_granted && !is_logged_hourly(a->route) &&
            !is_unlogged_on_success(a->route);
 }
 
-static enum gz_err add_audit_to_transaction(struct db *db)
+static enum gz_err write_audit_lines_before_commit(struct db *db)
 {
     return is_audited_in_transaction(current_request) ? write_audit_lines(db, current_request)
                                                       : GZ_OK;
@@ -223,33 +228,36 @@ static void mark_audit_lines_committed(void)
 {
     struct audited_request *a = current_request;
     if (!is_audited_in_transaction(a)) return;
-    /* The audit line has just been committed. If the handler named no object (such as a loan) for
-     * that line, register the line's own object now, so that objects named later get new lines. */
-    if (a->note.things.n == 0) audit_note_object(bytes_str(a->note.entry.thing.number));
-    a->written = count_audit_lines(a);
+    /* If the handler has not yet named the object that it accessed (such as a loan), remember the
+     * object of the audit line just committed. Any object that it names later then gets a separate
+     * audit line. */
+    if (a->note.objects.n == 0)
+        audit_note_add_accessed_object(bytes_str(a->note.entry.object.number));
+    a->committed_lines_n = count_audit_lines(a);
     a->note.latest = 0;
 }
 
-static void record_refusal_code(struct audit_entry *x, const struct http_reply *reply)
+static void set_audit_result_from_refusal(struct audit_entry *entry, const struct http_reply *reply)
 {
     DEFER(json_unref) json_t *problem = json_parse(buf_bytes(&reply->body));
-    audit_copy_text(json_member_bytes(problem, "code"), x->result, sizeof x->result);
-    if (x->result[0] == 0) (void)snprintf(x->result, sizeof x->result, "%d", reply->status);
+    audit_copy_text(json_member_bytes(problem, "code"), entry->result, sizeof entry->result);
+    if (entry->result[0] == 0)
+        (void)snprintf(entry->result, sizeof entry->result, "%d", reply->status);
 }
 
-/* Returns whether the caller is unidentified and came over the network. Only local users can open
- * the Unix sockets, and their commands need not name a person. */
-static bool is_anonymous_remote(const struct audited_request *a)
+/* Returns whether the caller is unidentified and came over the network. Callers on the Unix sockets
+ * are local users, whose commands need not name a person. */
+static bool is_anonymous_remote_caller(const struct audited_request *a)
 {
     return !a->note.is_identified &&
-           (a->door & (AT_BANK_SOCKET | AT_COURT_SOCKET | AT_ROBOT_SOCKET)) == 0;
+           (a->listener & (AT_BANK_SOCKET | AT_COURT_SOCKET | AT_ROBOT_SOCKET)) == 0;
 }
 
 /* Logs an unidentified caller's refused request. The refusal is sent even if logging fails. */
 static enum gz_err log_anonymous_refusal(const struct audited_request *a)
 {
-    const struct audit_entry entry = audit_entry_at(a, 0);
-    (void)!audit_queue_add_anonymous(waiting_lines, &entry);
+    const struct audit_entry entry = audit_entry_for_line(a, 0);
+    (void)!audit_queue_add_anonymous_refusal(waiting_lines, &entry);
     return GZ_OK;
 }
 
@@ -261,16 +269,17 @@ static void hash_texts(struct hasher *h, const char *const *texts, size_t n)
 
 static void hash_audit_action_name(struct hasher *h, const struct audit_entry *x)
 {
-    const struct audit_name *name = name_of_entry(x);
+    const struct audit_action_display_name *name = audit_action_name_of_entry(x);
     hash_texts(h, name == NULL ? &x->route : &name->label, 1);
 }
 
-/* Returns the key that merges a customer's or defendant's repeated refusals. It leaves out the
- * object and the IP address, because the caller can vary both at will. All of a caller's 429
- * refusals share one key. */
-static uint64_t customer_refusal_key(const struct audit_entry *x, const struct http_reply *reply)
+/* Returns the key by which a customer's or defendant's repeated refused requests share one audit
+ * line. The key leaves out the requested object and the IP address, because the caller can vary
+ * both at will. All HTTP 429 replies to one caller share a key. */
+static uint64_t customer_refusal_dedup_key(const struct audit_entry *entry,
+                                           const struct http_reply  *reply)
 {
-    const char *const texts[] = {x->by, x->route, x->result};
+    const char *const texts[] = {entry->actor, entry->route, entry->result};
     struct hasher     h;
     hasher_init(&h, SUITE_INTL);
     hash_texts(&h, texts, reply->status == 429 ? 1 : COUNT_OF(texts));
@@ -278,32 +287,37 @@ static uint64_t customer_refusal_key(const struct audit_entry *x, const struct h
     return read_be64(key.b);
 }
 
-/* Returns a key that is equal for repeats of a request, which are logged only once an hour, or 0 to
- * log every time. Reads, saved drafts, and replies that ask the caller to retry or sign in get a
- * key. The API calls of one web page count as one read, but each download, each different search
- * and each list of another length counts separately. All views and pages of one file count as one
- * download. */
-static uint64_t repeated_request_key(const struct audited_request *a, const struct audit_entry *x,
-                                     const struct http_request *r, const struct http_reply *reply)
+/* Returns a hash that is equal for repeats of a request, so that the audit log records them only
+ * once an hour. Returns 0 if every repeat must be logged.
+ * Deduplication applies only to reads, saved drafts, and replies that ask the caller to retry or
+ * sign in. All API calls of one web page count as repeats, as do all views of one file. Requests
+ * for another download, search or list length do not. */
+static uint64_t repeated_request_dedup_key(const struct audited_request *a,
+                                           const struct audit_entry     *entry,
+                                           const struct http_request    *r,
+                                           const struct http_reply      *reply)
 {
-    const bool is_customer = (a->door & CUSTOMER_DOORS) != 0;
-    const bool is_put_off =
-        reply->status == 429 || reply->status == 503 || (reply->status == 401 && x->by[0] == 0);
+    const bool is_customer = (a->listener & CUSTOMER_LISTENERS) != 0;
+    const bool is_put_off = reply->status == 429 || reply->status == 503 ||
+                            (reply->status == 401 && entry->actor[0] == 0);
     const bool is_file =
-        budget_is_for_downloads(a->route->budget) ||
+        request_budget_is_for_downloads(a->route->budget) ||
         (reply->content_type != NULL && strstr(reply->content_type, "json") == NULL);
-    const char *const texts[] = {x->by,     x->act,         x->door, is_customer ? "" : x->from,
-                                 x->result, x->thing.number};
+    const char *const texts[] = {entry->actor,    entry->act,
+                                 entry->listener, is_customer ? "" : entry->from,
+                                 entry->result,   entry->object.number};
     struct hasher     h;
-    if (is_customer && reply->status >= 400) return customer_refusal_key(x, reply);
+    if (is_customer && reply->status >= 400) return customer_refusal_dedup_key(entry, reply);
     if (!is_logged_hourly(a->route) && !is_put_off) return 0;
     hasher_init(&h, SUITE_INTL);
     hash_texts(&h, texts, COUNT_OF(texts));
-    if (!is_put_off) hash_audit_action_name(&h, x);
-    hasher_add(&h, (struct bytes){(const uint8_t *)&x->thing.matter_id, sizeof x->thing.matter_id});
+    if (!is_put_off) hash_audit_action_name(&h, entry);
+    hasher_add(&h, (struct bytes){(const uint8_t *)&entry->object.matter_id,
+                                  sizeof entry->object.matter_id});
     if (is_file) hasher_add(&h, r->path);
-    if (x->has_count) hasher_add(&h, (struct bytes){(const uint8_t *)&x->count, sizeof x->count});
-    if (is_search(a->route->act)) hasher_add(&h, r->body);
+    if (entry->has_count)
+        hasher_add(&h, (struct bytes){(const uint8_t *)&entry->count, sizeof entry->count});
+    if (is_search_action(a->route->act)) hasher_add(&h, r->body);
     const struct hash key = hasher_end(&h);
     return read_be64(key.b);
 }
@@ -316,36 +330,39 @@ static enum gz_err write_audit_lines_now(const struct audited_request *a)
     return db_commit(db);
 }
 
-static enum gz_err log_answered_request(void *state, const struct http_request *r,
-                                        const struct http_reply *reply)
+static enum gz_err audit_answered_request(void *state, const struct http_request *r,
+                                          const struct http_reply *reply)
 {
     struct audited_request *a = state;
     const bool              is_done = reply->status < 400;
     enum gz_err             e = a->note.failure;
     if (a->route == NULL || (is_done && is_unlogged_on_success(a->route))) return GZ_OK;
     /* A sign-out by a caller who had no session has changed nothing, so it is not logged. */
-    if (is_done && a->route->act == ACT_SESSION && is_anonymous_remote(a)) return GZ_OK;
+    if (is_done && a->route->act == ACT_SESSION && is_anonymous_remote_caller(a)) return GZ_OK;
     const size_t n = count_audit_lines(a);
-    if (is_done && a->written < n && discloses_data(a)) return write_audit_lines_now(a);
-    if (!is_done) record_refusal_code(&a->note.entry, reply);
-    if (!is_done && is_anonymous_remote(a)) return log_anonymous_refusal(a);
+    if (is_done && a->committed_lines_n < n && request_discloses_data(a))
+        return write_audit_lines_now(a);
+    if (!is_done) set_audit_result_from_refusal(&a->note.entry, reply);
+    if (!is_done && is_anonymous_remote_caller(a)) return log_anonymous_refusal(a);
     /* An action that fails after its audit line was committed gets a second line for the
      * failure. */
-    for (size_t i = !is_done && a->written == n ? n - 1 : a->written; i < n && e == GZ_OK; i++) {
-        const struct audit_entry entry = audit_entry_at(a, i);
-        e = audit_queue_add(waiting_lines, &entry, repeated_request_key(a, &entry, r, reply));
+    for (size_t i = !is_done && a->committed_lines_n == n ? n - 1 : a->committed_lines_n;
+         i < n && e == GZ_OK; i++) {
+        const struct audit_entry entry = audit_entry_for_line(a, i);
+        e = audit_queue_add(waiting_lines, &entry, repeated_request_dedup_key(a, &entry, r, reply));
     }
-    /* A read that cannot be logged is refused, except for the status and the alarms, which
-     * operators need to find the cause. */
+    /* A read request is refused if it cannot be written to the audit log. Status and alarm requests
+     * are exempt, because operators need them to diagnose the failure. */
     const bool is_diagnosis = a->route->act == ACT_STATUS || a->route->act == ACT_ALARM_READ;
-    return is_done && only_reads(a->route) && !is_diagnosis ? e : GZ_OK;
+    return is_done && is_read_only_route(a->route) && !is_diagnosis ? e : GZ_OK;
 }
 
-/* --- the observer ----------------------------------------------------------------------------- */
+/* --- HTTP server hooks that audit each request ------------------------------------------------ */
 
-static struct commit_hook line_hook = {NULL, add_audit_to_transaction, mark_audit_lines_committed};
+static struct commit_hook line_hook = {NULL, write_audit_lines_before_commit,
+                                       mark_audit_lines_committed};
 
-static enum gz_err enter_request_audit(void **state)
+static enum gz_err attach_audit_state_to_thread(void **state)
 {
     if (*state == NULL) {
         struct audited_request *a = malloc(sizeof *a);
@@ -359,7 +376,7 @@ static enum gz_err enter_request_audit(void **state)
     return GZ_OK;
 }
 
-static void leave_request_audit(void)
+static void detach_audit_state_from_thread(void)
 {
     current_request = NULL;
     audit_note_set_current(NULL);
@@ -369,14 +386,15 @@ static void leave_request_audit(void)
 static void free_audited_request(void *state)
 {
     struct audited_request *a = state;
-    buf_fini(&a->note.things);
+    buf_fini(&a->note.objects);
     free(a);
 }
 
-void audit_requests_start(struct db_pool *pool, struct audit_queue *queue)
+void audit_request_start_logging(struct db_pool *pool, struct audit_queue *queue)
 {
-    static const struct http_observer observer = {enter_request_audit, leave_request_audit,
-                                                  log_answered_request, free_audited_request};
+    static const struct http_observer observer = {attach_audit_state_to_thread,
+                                                  detach_audit_state_from_thread,
+                                                  audit_answered_request, free_audited_request};
     line_hook.pool = audit_pool = pool;
     waiting_lines = queue;
     http_set_observer(&observer);

@@ -1,6 +1,6 @@
 #include "api/business_state.h"
 
-#include "app/procedure/procedure_case.h"
+#include "app/procedure/compliance_case.h"
 
 enum gz_err business_state_json(struct db *db, json_t **out)
 {
@@ -8,6 +8,6 @@ enum gz_err business_state_json(struct db *db, json_t **out)
     int64_t since_s;
     TRY(new_business_stopped_since(db, &since_s));
     *out = json_pack("{ss ss*}", "new_business", since_s == 0 ? "open" : "stopped", "since",
-                     since_s == 0 ? NULL : procedure_time_encode(since_s, since));
+                     since_s == 0 ? NULL : format_beijing_rfc3339(since_s, since));
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }

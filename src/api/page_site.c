@@ -3,31 +3,31 @@
 #include <string.h>
 
 #include "api/audit_request.h"
-#include "api/file_token.h"
-#include "api/file_view.h"
-#include "api/page_budget.h"
-#include "api/page_files.h"
-#include "api/page_traffic.h"
-#include "api/legacy_captions.h"
-#include "api/safeguard_gate.h"
-#include "api/sign_in_gate.h"
+#include "api/download_token.h"
+#include "api/file_preview_and_download.h"
+#include "api/request_limits.h"
+#include "api/embedded_web_files.h"
+#include "api/web_request_metrics.h"
+#include "api/legacy_client_captions.h"
+#include "api/sensitive_action_checks.h"
+#include "api/sign_in_limiter.h"
 #include "app/audit_note.h"
 #include "app/loan/opened_rows.h"
 #include "app/outage.h"
 #include "app/people/export_approval.h"
-#include "app/people/unmask_limit.h"
+#include "app/people/field_unmasking_limit.h"
 #include "app/people/second_factor.h"
 #include "app/people/staff_ldap.h"
-#include "app/people/staff_notices.h"
+#include "app/people/staff_account_reminders.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/error_text.h"
 #include "host/host.h"
-#include "host/json_object_of.h"
+#include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
 
-/* --- responses -------------------------------------------------------------------------------- */
+/* --- writing JSON and error responses --------------------------------------------------------- */
 
 enum gz_err page_write_json(struct http_reply *reply, int status, const json_t *answer)
 {
@@ -40,22 +40,23 @@ enum gz_err page_write_json(struct http_reply *reply, int status, const json_t *
 }
 
 enum gz_err page_write_problem(struct http_reply *reply, int status, const char *code,
-                               struct bytes detail, json_t *more)
+                               struct bytes detail, json_t *extra_fields)
 {
     DEFER(json_unref)
     json_t *j =
         json_pack("{s:i, s:s, s:s%}", "status", status, "code", code, "detail", detail.p, detail.n);
-    if (j == NULL || (more != NULL && json_object_update(j, more) != 0)) return GZ_MEMORY;
+    if (j == NULL || (extra_fields != NULL && json_object_update(j, extra_fields) != 0))
+        return GZ_MEMORY;
     return page_write_json(reply, status, j);
 }
 
-/* Writes the 503 for a database outage. Use it only if the request has changed nothing, because
- * pages retry on the code "database_outage". A database restored to an older state does not recover
- * by itself, so that case gets another code. */
-static enum gz_err refuse_in_outage(struct http_reply *reply)
+/* Replies with HTTP 503 for a database outage. Use it only if the request has changed nothing,
+ * because the web UI retries on the error code "database_outage". A database that was restored to
+ * an older state gets another code, because it does not recover by itself. */
+static enum gz_err refuse_for_database_outage(struct http_reply *reply)
 {
     const char *sentence = outage_sentence();
-    const bool  passes = outage_database_health().state != DB_SERVER_SET_BACK;
+    const bool  passes = outage_database_health().state != DB_SERVER_LOST_COMMITS;
     reply->retry_after_s = OUTAGE_RETRY_S;
     return page_write_problem(reply, 503, passes ? "database_outage" : err_name(GZ_BUSY),
                               bytes_str(sentence != NULL ? sentence : error_text(GZ_BUSY)), NULL);
@@ -74,10 +75,10 @@ enum gz_err page_write_error(struct http_reply *reply, enum gz_err e, struct byt
     return page_write_problem(reply, err_status(e), err_name(e), detail, NULL);
 }
 
-/* --- sessions --------------------------------------------------------------------------------- */
+/* --- session cookies, sign-in and sign-out ---------------------------------------------------- */
 
 /* Returns the value of the request's cookie with this name; empty if there is none. */
-static struct bytes cookie_of(const struct http_request *r, const char *name)
+static struct bytes request_cookie_value(const struct http_request *r, const char *name)
 {
     const size_t n = strlen(name);
     const char  *at = http_header(r, "Cookie");
@@ -92,71 +93,71 @@ static struct bytes cookie_of(const struct http_request *r, const char *name)
     return (struct bytes){0};
 }
 
-static enum gz_err set_cookie(const struct page_site *s, const char *value,
-                              struct http_reply *reply)
+static enum gz_err set_session_cookie(const struct page_site *s, const char *value,
+                                      struct http_reply *reply)
 {
-    return buf_add_all(&reply->fields, "Set-Cookie: ", s->cookie, "=", value, "; Path=", s->prefix,
-                       "; HttpOnly; SameSite=Strict", s->is_https ? "; Secure" : "",
-                       value[0] == 0 ? "; Max-Age=0" : "", "\r\n");
+    return buf_add_all(&reply->fields, "Set-Cookie: ", s->cookie_name, "=", value,
+                       "; Path=", s->prefix, "; HttpOnly; SameSite=Strict",
+                       s->is_https ? "; Secure" : "", value[0] == 0 ? "; Max-Age=0" : "", "\r\n");
 }
 
-/* Lists the actions of this site that the user's role permits. */
+/* Lists the actions in this web UI that the user's role permits. */
 static json_t *allowed_actions_json(const struct page_site *s, const struct account *who)
 {
     json_t *list = json_array();
     bool    is_here[ACTS] = {false};
     for (size_t i = 0; i < route_table_n; i++)
-        if ((route_table[i].doors & s->door) != 0) is_here[route_table[i].act] = true;
+        if ((route_table[i].doors & s->listener) != 0) is_here[route_table[i].act] = true;
     for (enum act act = ACT_NONE + 1; act < ACTS; act++)
-        if (is_here[act] && account_may(who, act))
+        if (is_here[act] && account_role_allows(who, act))
             (void)json_array_append_new(list, json_string(permission_of(act)->name));
     return list;
 }
 
 static json_t *session_json(const struct page_site *s, const struct account *who,
-                            const struct page_session *session, struct time now)
+                            const struct login_session *session, struct time now)
 {
-    const struct bytes house = s->house.name(s->house.ctx, bytes_str(who->branch));
+    const struct bytes organisation = s->house.name(s->house.ctx, bytes_str(who->branch));
     return JSON_OBJECT_OF(
         PUT("user", who->name), PUT("person", who->person), PUT("role", role_name(who->role)),
-        PUT("role_label", role_label(who->role)), PUT("house", house), PUT("place", who->branch),
-        PUT("csrf", session->csrf), PUT("today", date_in_beijing(now)),
+        PUT("role_label", role_label(who->role)), PUT("house", organisation),
+        PUT("place", who->branch), PUT("csrf", session->csrf), PUT("today", date_in_beijing(now)),
         PUT("may", allowed_actions_json(s, who)));
 }
 
-static bool is_staff_site(const struct page_site *s)
+static bool is_staff_web_ui(const struct page_site *s)
 {
-    return s->door == AT_BANK_PAGES || s->door == AT_COURT_PAGES;
+    return s->listener == AT_BANK_PAGES || s->listener == AT_COURT_PAGES;
 }
 
 static enum gz_err add_bank_warning_banners(const struct page_site *s, struct db *db,
                                             const struct account *who, struct time now,
                                             json_t *list)
 {
-    struct permission_request decider = account_permission_query(who, ACT_EXPORT_ALLOW);
-    decider.house = s->house.name(s->house.ctx, permit_list_filter_unit(&decider));
-    if (account_may(who, ACT_ACCOUNT_ASK)) TRY(unmask_limit_add_warnings(db, now, list));
-    return account_may(who, ACT_EXPORT_ALLOW)
+    struct permission_request decider = account_build_permission_request(who, ACT_EXPORT_ALLOW);
+    decider.head_branch = s->house.name(s->house.ctx, permission_requester_unit(&decider));
+    if (account_role_allows(who, ACT_ACCOUNT_ASK)) TRY(add_unmasking_limit_warnings(db, now, list));
+    return account_role_allows(who, ACT_EXPORT_ALLOW)
                ? export_add_approval_reminder(db, &decider, now, list)
                : GZ_OK;
 }
 
-static enum gz_err write_session(const struct page_site *s, const struct account *who,
-                                 const struct page_session *session, struct time now,
-                                 struct http_reply *reply)
+static enum gz_err reply_with_session_info(const struct page_site *s, const struct account *who,
+                                           const struct login_session *session, struct time now,
+                                           struct http_reply *reply)
 {
     DEFER(json_unref) json_t *answer = session_json(s, who, session, now), *notices = json_array();
     DB_SESSION(db, s->pool);
     if (answer == NULL) return GZ_MEMORY;
-    if (is_staff_site(s)) TRY(staff_notices_add(db, who, now, notices));
-    if (s->door == AT_BANK_PAGES) TRY(add_bank_warning_banners(s, db, who, now, notices));
+    if (is_staff_web_ui(s)) TRY(staff_add_account_reminders(db, who, now, notices));
+    if (s->listener == AT_BANK_PAGES) TRY(add_bank_warning_banners(s, db, who, now, notices));
     if (json_array_size(notices) > 0) json_object_set(answer, "notices", notices);
     return page_write_json(reply, 200, answer);
 }
 
 /* Returns whether the browser reports that another site caused this request. Such a request could
  * carry our cookie. */
-static bool is_cross_site(const struct http_request *r)
+static bool is_cross_site_request(const struct http_request *r)
 {
     const char *site = http_header(r, "Sec-Fetch-Site");
     return site != NULL && strcmp(site, "same-origin") != 0 && strcmp(site, "none") != 0;
@@ -167,143 +168,151 @@ static enum gz_err refuse_cross_site(struct http_reply *reply)
     return page_write_problem(reply, 403, "origin", BYTES_LIT("不接受其他网页发来的请求"), NULL);
 }
 
-/* Counts a sign-in or sign-out against the route's rate limit, for the person, or for the IP
- * address if `who` is NULL. GZ_DENIED: the refusal is already in the reply. */
+/* Counts a sign-in or sign-out against the route's rate limit. The limit applies per account, or
+ * per IP address if `who` is NULL. GZ_DENIED: the error response is already in the reply. */
 static enum gz_err rate_limit_session_request(const struct page_site    *s,
                                               const struct http_request *r,
                                               const struct account *who, struct http_reply *reply)
 {
     struct page_call call = {.request = r, .now = clock_now(), .reply = reply};
     struct routed    found;
-    TRY(route_find(s->door, r, NULL, &found));
+    TRY(route_find(s->listener, r, NULL, &found));
     if (who != NULL) {
         call.who = *who;
-        audit_note_account(who);
+        audit_note_set_account(who);
     }
-    DEFER(page_budget_fini)
-    struct page_budget budget = {s->door, s->pool, &call, .kind = found.route->budget};
-    return page_budget_admit(&budget);
+    DEFER(request_limit_check_fini)
+    struct request_limit_check budget = {s->listener, s->pool, &call, .kind = found.route->budget};
+    return request_limits_admit(&budget);
 }
 
-/* Checks a sign-in's credentials. If the limiter of sign-in attempts (sign_in_gate.h) refuses, it
- * writes the refusal into the reply itself. */
+/* Checks a sign-in's credentials. If the limiter of sign-in attempts (sign_in_limiter.h) refuses,
+ * it writes the refusal into the reply itself. */
 static enum gz_err check_credentials(const struct page_site *s, struct page_call *call)
 {
     const struct http_request *r = call->request;
     if (r->body.n > SIGN_IN_BODY_MAX)
         return refuse(&call->why, GZ_LIMIT, "填写的内容过长，请核对后重新登录。");
     DEFER(json_unref) json_t   *body = json_parse(r->body);
-    struct sign_in_gate_attempt pass = sign_in_gate_attempt_of(s->door, r, body, call->now);
-    if (s->takes_only_tickets && pass.way != SIGN_IN_PHONE_TICKET)
+    struct rate_limited_sign_in pass =
+        sign_in_limiter_classify_attempt(s->listener, r, body, call->now);
+    if (s->is_ticket_sign_in_only && pass.method != SIGN_IN_PHONE_TICKET)
         return refuse(&call->why, GZ_DENIED,
                       "本页不能用密码登录。请从手机银行进入，或者到贷款的支行办理。");
-    TRY(sign_in_gate_enter(&pass, call->reply));
-    enum gz_err e = s->people.sign_in(s->people.ctx, body, call->now, &call->who, &call->why);
-    /* Once the person's rate limit is exceeded, even correct credentials count as a failure,
-     * because checking them writes to the database. */
+    TRY(sign_in_limiter_admit_attempt(&pass, call->reply));
+    enum gz_err e =
+        s->authenticator.sign_in(s->authenticator.ctx, body, call->now, &call->who, &call->why);
+    /* An account that signs in too often is refused even with correct credentials. The refusal
+     * counts as a failed attempt, because checking credentials costs a database write. */
     if (e == GZ_OK) e = rate_limit_session_request(s, r, &call->who, call->reply);
-    return sign_in_gate_leave(&pass, e, call->reply);
+    return sign_in_limiter_finish_attempt(&pass, e, call->reply);
 }
 
 static enum gz_err sign_in(const struct page_site *s, const struct http_request *r,
                            struct http_reply *reply)
 {
-    const struct time   now = clock_now();
-    struct page_call    call = {.request = r, .now = now, .reply = reply};
-    struct page_session session;
-    char                cookie[PAGE_COOKIE_SIZE];
+    const struct time    now = clock_now();
+    struct page_call     call = {.request = r, .now = now, .reply = reply};
+    struct login_session session;
+    char                 cookie[PAGE_COOKIE_SIZE];
     /* Sign-in is refused during a database outage, because a wrong password could not be
      * counted. */
-    if (outage_is_on()) return refuse_in_outage(reply);
+    if (outage_is_on()) return refuse_for_database_outage(reply);
     DB_SESSION(db, s->pool);
     enum gz_err                e = check_credentials(s, &call);
     DEFER(buf_fini) struct buf why = call.why;
     const struct account       who = call.who;
     if (e == GZ_OK)
-        e = page_session_begin(db, s->door, &who, cookie_of(r, s->cookie), now, cookie, &session);
+        e = login_session_begin(db, s->listener, &who, request_cookie_value(r, s->cookie_name), now,
+                                cookie, &session);
     const bool is_answered = reply->status != 0;
-    if (!is_answered && outage_explains(e)) return refuse_in_outage(reply);
-    if (e == GZ_DENIED || e == GZ_BUSY) page_traffic_count_refused_sign_in(s->door);
+    if (!is_answered && outage_explains(e)) return refuse_for_database_outage(reply);
+    if (e == GZ_DENIED || e == GZ_BUSY) web_metrics_count_refused_sign_in(s->listener);
     if (e != GZ_OK) return is_answered ? GZ_OK : page_write_error(reply, e, buf_bytes(&why));
-    audit_note_account(&who);
-    TRY(set_cookie(s, cookie, reply));
+    audit_note_set_account(&who);
+    TRY(set_session_cookie(s, cookie, reply));
     explicit_bzero(cookie, sizeof cookie);
-    e = write_session(s, &who, &session, now, reply);
-    return outage_explains(e) ? refuse_in_outage(reply) : e;
+    e = reply_with_session_info(s, &who, &session, now, reply);
+    return outage_explains(e) ? refuse_for_database_outage(reply) : e;
 }
 
-static void drop_caller_data(struct page_call *call)
+static void free_caller_data(struct page_call *call)
 {
-    if (call->reading.data != NULL) call->reading.free(call->reading.data);
-    call->reading = (struct page_caller_data){0};
+    if (call->caller_data.data != NULL) call->caller_data.free(call->caller_data.data);
+    call->caller_data = (struct cached_caller_data){0};
 }
 
 static enum gz_err sign_out(const struct page_site *s, const struct http_request *r,
                             struct http_reply *reply)
 {
     DB_SESSION(db, s->pool);
-    struct page_session                      session;
-    DEFER(drop_caller_data) struct page_call call = {.request = r, .now = clock_now()};
-    const struct bytes                       cookie = cookie_of(r, s->cookie);
-    const enum gz_err found = page_session_find(db, s->door, cookie, call.now, &session);
-    if (found == GZ_OK && s->people.get(s->people.ctx, session.row.who, &call) == GZ_OK)
-        audit_note_account(&call.who);
-    /* A real session can always be signed out. An invented cookie must not cause a database write,
-     * and counts against the caller's rate limit. */
+    struct login_session                     session;
+    DEFER(free_caller_data) struct page_call call = {.request = r, .now = clock_now()};
+    const struct bytes                       cookie = request_cookie_value(r, s->cookie_name);
+    const enum gz_err found = login_session_find(db, s->listener, cookie, call.now, &session);
+    if (found == GZ_OK &&
+        s->authenticator.load_account(s->authenticator.ctx, session.row.user_id, &call) == GZ_OK)
+        audit_note_set_account(&call.who);
+    /* Signing out of an existing session is never rate-limited. A request with an unknown cookie is
+     * rate-limited instead, and does not write to the database. */
     enum gz_err e = GZ_OK;
-    if (found != GZ_MISSING) e = outage_is_on() ? GZ_BUSY : page_session_end(db, cookie);
+    if (found != GZ_MISSING) e = outage_is_on() ? GZ_BUSY : login_session_end(db, cookie);
     else if (rate_limit_session_request(s, r, NULL, reply) == GZ_DENIED) return GZ_OK;
     /* The cookie is cleared even if the session could not be ended in the database. */
     if (e != GZ_OK && found == GZ_OK)
         log_line(LOG_WARNING, "pages", "a session is left to expire: %s", err_name(e));
-    TRY(set_cookie(s, "", reply));
+    TRY(set_session_cookie(s, "", reply));
     return page_write_json(reply, 200, NULL);
 }
 
 /* --- authenticating the caller ---------------------------------------------------------------- */
 
 static enum gz_err identify_caller(const struct page_site *s, struct page_call *call,
-                                   struct page_session *session)
+                                   struct login_session *session)
 {
     const struct http_request *r = call->request;
     DB_SESSION(db, s->pool);
-    TRY(page_session_find(db, s->door, cookie_of(r, s->cookie), call->now, session));
+    TRY(login_session_find(db, s->listener, request_cookie_value(r, s->cookie_name), call->now,
+                           session));
     if (strcmp(r->method, "GET") != 0 && outage_is_on()) return GZ_BUSY;
-    const enum gz_err e = s->people.get(s->people.ctx, session->row.who, call);
+    const enum gz_err e =
+        s->authenticator.load_account(s->authenticator.ctx, session->row.user_id, call);
     if (e != GZ_OK) return e == GZ_BUSY ? e : GZ_MISSING;
-    if (http_header(r, "X-Unattended") == NULL) page_session_touch(db, session, call->now);
-    return page_session_auth_strength(db, session, &call->who, &call->assurance);
+    if (http_header(r, "X-Unattended") == NULL)
+        login_session_record_activity(db, session, call->now);
+    return login_session_read_security_state(db, session, &call->who, &call->security_state);
 }
 
-static enum gz_err ask_to_sign_in(const struct page_site *s, bool is_replaced,
-                                  struct http_reply *reply)
+static enum gz_err reply_sign_in_required(const struct page_site *s, bool is_session_replaced,
+                                          struct http_reply *reply)
 {
-    if (is_staff_site(s)) people_refresh();
-    const char *detail = is_replaced ? "本账号已在其他设备登录，请重新登录" : "请登录";
+    if (is_staff_web_ui(s)) people_refresh();
+    const char *detail = is_session_replaced ? "本账号已在其他设备登录，请重新登录" : "请登录";
     DEFER(json_unref)
     json_t *more =
         json_pack("{so* so* so*}", "asks_code",
-                  is_staff_site(s) && sign_in_mode_uses_totp() ? json_true() : NULL,
-                  "uses_directory", is_staff_site(s) && staff_ldap_is_used() ? json_true() : NULL,
-                  "takes_only_tickets", s->takes_only_tickets ? json_true() : NULL);
-    return page_write_problem(reply, 401, is_replaced ? "replaced" : "signed_out",
+                  is_staff_web_ui(s) && sign_in_mode_uses_totp() ? json_true() : NULL,
+                  "uses_directory", is_staff_web_ui(s) && staff_ldap_is_used() ? json_true() : NULL,
+                  "takes_only_tickets", s->is_ticket_sign_in_only ? json_true() : NULL);
+    return page_write_problem(reply, 401, is_session_replaced ? "replaced" : "signed_out",
                               bytes_str(detail), more);
 }
 
 /* Checks the session and, except for a GET, the CSRF token. GZ_DENIED: the refusal is already in
  * the reply. */
-static enum gz_err admit_caller(const struct page_site *s, struct page_call *call,
-                                struct page_session *session)
+static enum gz_err check_session_and_csrf_token(const struct page_site *s, struct page_call *call,
+                                                struct login_session *session)
 {
     struct http_reply *reply = call->reply;
     const char        *token = http_header(call->request, "X-Csrf-Token");
     const bool         reads = strcmp(call->request->method, "GET") == 0;
     const enum gz_err  e = identify_caller(s, call, session);
     if (e != GZ_OK) {
-        TRY(e == GZ_BUSY ? refuse_in_outage(reply) : ask_to_sign_in(s, e == GZ_CONFLICT, reply));
+        TRY(e == GZ_BUSY ? refuse_for_database_outage(reply)
+                         : reply_sign_in_required(s, e == GZ_CONFLICT, reply));
         return GZ_DENIED;
     }
-    audit_note_account(&call->who);
+    audit_note_set_account(&call->who);
     if (reads) return GZ_OK;
     if (token != NULL && strcmp(token, session->csrf) == 0) return GZ_OK;
     TRY(page_write_problem(reply, 403, "csrf",
@@ -314,30 +323,30 @@ static enum gz_err admit_caller(const struct page_site *s, struct page_call *cal
 /* Identifies the caller by the token in a download's URL. A download does not extend the session,
  * because somebody else may have the URL. */
 static enum gz_err identify_by_download_token(const struct page_site *s, struct page_call *call,
-                                              struct page_session *session)
+                                              struct login_session *session)
 {
     struct hash token;
-    TRY(file_token_check(call->request, call->now, &token));
+    TRY(download_token_check(call->request, call->now, &token));
     DB_SESSION(db, s->pool);
-    TRY(page_session_find_by_token(db, s->door, token, call->now, session));
-    TRY(s->people.get(s->people.ctx, session->row.who, call));
-    return page_session_auth_strength(db, session, &call->who, &call->assurance);
+    TRY(login_session_find_by_token(db, s->listener, token, call->now, session));
+    TRY(s->authenticator.load_account(s->authenticator.ctx, session->row.user_id, call));
+    return login_session_read_security_state(db, session, &call->who, &call->security_state);
 }
 
 /* Authorises a download by the token in its URL. GZ_DENIED: the refusal is already in the reply. */
-static enum gz_err admit_download_by_token(const struct page_site *s, struct page_call *call,
-                                           struct page_session *session)
+static enum gz_err authorise_download_by_token(const struct page_site *s, struct page_call *call,
+                                               struct login_session *session)
 {
     const enum gz_err e = identify_by_download_token(s, call, session);
     if (e != GZ_OK) {
         TRY(e == GZ_BUSY
-                ? refuse_in_outage(call->reply)
+                ? refuse_for_database_outage(call->reply)
                 : page_write_problem(
                       call->reply, 403, "token",
                       BYTES_LIT("这个下载地址已经失效。请回到原来的页面，再保存一次。"), NULL));
         return GZ_DENIED;
     }
-    audit_note_account(&call->who);
+    audit_note_set_account(&call->who);
     return GZ_OK;
 }
 
@@ -346,10 +355,11 @@ static enum gz_err admit_download_by_token(const struct page_site *s, struct pag
 static enum gz_err check_caller_role(const struct page_site *s, const struct route *route,
                                      struct page_call *call)
 {
-    call->permit = account_permission_query(&call->who, route->act);
-    call->permit.house = s->house.name(s->house.ctx, permit_list_filter_unit(&call->permit));
+    call->permit = account_build_permission_request(&call->who, route->act);
+    call->permit.head_branch =
+        s->house.name(s->house.ctx, permission_requester_unit(&call->permit));
     if (route_admits(route, call->who.role))
-        return safeguard_gate_check(s->pool, call, &call->assurance);
+        return sensitive_action_check_safeguards(s->pool, call, &call->security_state);
     TRY(route->asks == ASKS_ROLE_WORDS
             ? page_write_problem(call->reply, 403, err_name(GZ_DENIED),
                                  bytes_str(permission_refusal(route->act)), NULL)
@@ -359,16 +369,17 @@ static enum gz_err check_caller_role(const struct page_site *s, const struct rou
 
 enum gz_err page_site_identify_caller(const struct page_site *s, struct page_call *call)
 {
-    struct page_session session;
-    audit_request_arrived(s->door, call->request);
+    struct login_session session;
+    audit_request_arrived(s->listener, call->request);
     TRY(page_add_security_headers(call->reply, "no-store"));
-    if (strcmp(call->request->method, "GET") != 0 && is_cross_site(call->request)) {
+    if (strcmp(call->request->method, "GET") != 0 && is_cross_site_request(call->request)) {
         TRY(refuse_cross_site(call->reply));
         return GZ_DENIED;
     }
-    const enum gz_err e = admit_caller(s, call, &session);
-    /* The data loaded about the caller would be outdated once the upload has arrived. */
-    drop_caller_data(call);
+    const enum gz_err e = check_session_and_csrf_token(s, call, &session);
+    /* Frees the cached data about the caller, because it would be outdated by the time the upload
+     * has arrived. */
+    free_caller_data(call);
     return e;
 }
 
@@ -376,26 +387,26 @@ enum gz_err page_site_authorise_upload(struct page_site *s, struct page_call *ca
 {
     struct routed found;
     TRY(page_site_identify_caller(s, call));
-    TRY(route_find(s->door, call->request, NULL, &found));
+    TRY(route_find(s->listener, call->request, NULL, &found));
     return check_caller_role(s, found.route, call);
 }
 
-/* --- operations ------------------------------------------------------------------------------- */
+/* --- routing an API request to its handler ---------------------------------------------------- */
 
 const struct page_route *page_site_find_handler(const struct page_site *s,
                                                 const struct route *route, void **ctx)
 {
-    for (size_t i = 0; i < s->parts_n; i++)
-        for (size_t k = 0; k < s->parts[i].n; k++) {
-            if (!route_is(route, s->parts[i].list[k].route)) continue;
-            *ctx = s->parts[i].ctx;
-            return &s->parts[i].list[k];
+    for (size_t i = 0; i < s->route_lists_n; i++)
+        for (size_t k = 0; k < s->route_lists[i].n; k++) {
+            if (!route_is(route, s->route_lists[i].list[k].route)) continue;
+            *ctx = s->route_lists[i].ctx;
+            return &s->route_lists[i].list[k];
         }
     return NULL;
 }
 
-static enum gz_err run_handler(const struct page_site *s, const struct route *route,
-                               struct page_call *call)
+static enum gz_err run_page_handler(const struct page_site *s, const struct route *route,
+                                    struct page_call *call)
 {
     DEFER(json_unref) json_t *answer = NULL;
     void                     *ctx = NULL;
@@ -404,10 +415,10 @@ static enum gz_err run_handler(const struct page_site *s, const struct route *ro
     if (call->request->body.n > 0 && !json_is_object(call->body))
         return page_write_problem(call->reply, 400, "json", BYTES_LIT("请求体须是一个 JSON 对象"),
                                   NULL);
-    audit_note_access_granted();
+    audit_note_mark_access_granted();
     const enum gz_err e = bound->handler(ctx, call, &answer);
     if (strcmp(call->request->method, "GET") == 0 && outage_explains(e))
-        return refuse_in_outage(call->reply);
+        return refuse_for_database_outage(call->reply);
     if (e != GZ_OK) return page_write_error(call->reply, e, buf_bytes(&call->why));
     return call->reply->status != 0 ? GZ_OK : page_write_json(call->reply, 200, answer);
 }
@@ -415,16 +426,17 @@ static enum gz_err run_handler(const struct page_site *s, const struct route *ro
 static bool needs_no_sign_in(const struct page_site *s, const struct http_request *r)
 {
     struct routed found;
-    return route_find(s->door, r, NULL, &found) == GZ_OK && found.route->act == ACT_OPEN;
+    return route_find(s->listener, r, NULL, &found) == GZ_OK && found.route->act == ACT_OPEN;
 }
 
-/* Chooses the request's rate limit by the path alone, so that the limit can be checked before the
+/* Chooses the request's rate limit by its path alone, so that the limit can be checked before the
  * body is parsed. */
-static enum budget_kind budget_of_path(const struct page_site *s, const struct http_request *r)
+static enum budget_kind rate_limit_kind_of_path(const struct page_site    *s,
+                                                const struct http_request *r)
 {
     struct routed found;
-    if (route_find(s->door, r, NULL, &found) == GZ_OK) return found.route->budget;
-    return is_staff_site(s) ? BUDGET_NONE : BUDGET_READ;
+    if (route_find(s->listener, r, NULL, &found) == GZ_OK) return found.route->budget;
+    return is_staff_web_ui(s) ? BUDGET_NONE : BUDGET_READ;
 }
 
 static int64_t size_of_files(const struct multipart *files)
@@ -439,33 +451,36 @@ static enum gz_err authorise_and_run_request(const struct page_site    *s,
                                              const struct http_request *r, struct multipart *files,
                                              struct routed *found, struct http_reply *reply)
 {
-    DEFER(drop_caller_data)
-    struct page_call call = {
-        .request = r, .now = clock_now(), .names = found->names, .files = files, .reply = reply};
-    struct page_session    session;
-    const bool             is_open = needs_no_sign_in(s, r);
-    const struct file_view view = {file_view_requested_kind(s->door, r), s->door,
-                                   is_open ? NULL : &session, reply->fields.n};
+    DEFER(free_caller_data)
+    struct page_call               call = {.request = r,
+                                           .now = clock_now(),
+                                           .path_values = found->names,
+                                           .files = files,
+                                           .reply = reply};
+    struct login_session           session;
+    const bool                     is_open = needs_no_sign_in(s, r);
+    const struct file_view_request view = {file_view_requested_kind(s->listener, r), s->listener,
+                                           is_open ? NULL : &session, reply->fields.n};
     if (!is_open)
-        TRY(view.kind == FILE_VIEW_DOWNLOAD ? admit_download_by_token(s, &call, &session)
-                                            : admit_caller(s, &call, &session));
-    DEFER(page_budget_fini)
-    struct page_budget budget = {s->door, s->pool, &call, budget_of_path(s, r),
-                                 .bytes = size_of_files(files)};
-    TRY(page_budget_admit(&budget));
+        TRY(view.kind == FILE_VIEW_DOWNLOAD ? authorise_download_by_token(s, &call, &session)
+                                            : check_session_and_csrf_token(s, &call, &session));
+    DEFER(request_limit_check_fini)
+    struct request_limit_check budget = {s->listener, s->pool, &call, rate_limit_kind_of_path(s, r),
+                                         .upload_bytes = size_of_files(files)};
+    TRY(request_limits_admit(&budget));
     DEFER(json_unref) json_t *body = json_parse(r->body);
-    if (route_find(s->door, r, body, found) != GZ_OK ||
+    if (route_find(s->listener, r, body, found) != GZ_OK ||
         (files != NULL && found->route->act == ACT_SESSION))
         return page_write_problem(reply, 404, "missing", BYTES_LIT("该地址不存在"), NULL);
     call.body = body;
     TRY(check_caller_role(s, found->route, &call));
     if (!is_open && found->route->act == ACT_SESSION)
-        return write_session(s, &call.who, &session, call.now, reply);
+        return reply_with_session_info(s, &call.who, &session, call.now, reply);
     KEEP_OPENED_ROWS;
-    enum gz_err e = run_handler(s, found->route, &call);
-    if (e == GZ_OK) e = file_view_apply(&view, &call);
+    enum gz_err e = run_page_handler(s, found->route, &call);
+    if (e == GZ_OK) e = file_view_apply_to_reply(&view, &call);
     buf_fini(&call.why);
-    if (e == GZ_OK) page_budget_record_usage(&budget);
+    if (e == GZ_OK) request_limits_record_usage(&budget);
     return e;
 }
 
@@ -476,24 +491,25 @@ enum gz_err page_site_run_request(const struct page_site *s, const struct http_r
     struct routed found = {0};
     enum gz_err   e = authorise_and_run_request(s, r, files, &found, reply);
     /* No handler has run and so nothing has changed: the page may safely retry after the outage. */
-    if (outage_explains(e)) e = refuse_in_outage(reply);
-    page_traffic_count(s->door, found.route, reply->status != 0 ? reply->status : err_status(e),
-                       begun_ms);
+    if (outage_explains(e)) e = refuse_for_database_outage(reply);
+    web_metrics_count_request(s->listener, found.route,
+                              reply->status != 0 ? reply->status : err_status(e), begun_ms);
     if (e == GZ_OK) return legacy_captions_rewrite_reply(r, reply);
     return e == GZ_DENIED && reply->status != 0 ? GZ_OK : e;
 }
 
-enum gz_err page_site_handle(void *ctx, const struct http_request *r, struct http_reply *reply)
+enum gz_err page_site_handle_request(void *ctx, const struct http_request *r,
+                                     struct http_reply *reply)
 {
     const struct page_site *s = ctx;
     const struct bytes      path = bytes_slice(r->path, strlen(s->prefix), r->path.n);
     const bool              is_post = strcmp(r->method, "POST") == 0;
     TRY(page_add_security_headers(reply, "no-store"));
-    if (is_post) audit_request_arrived(s->door, r);
-    if (is_post && is_cross_site(r)) return refuse_cross_site(reply);
+    if (is_post) audit_request_arrived(s->listener, r);
+    if (is_post && is_cross_site_request(r)) return refuse_cross_site(reply);
     if (is_post && bytes_eq(path, BYTES_LIT("session"))) return sign_in(s, r, reply);
     if (is_post && bytes_eq(path, BYTES_LIT("session/end"))) return sign_out(s, r, reply);
-    const bool is_download = file_view_requested_kind(s->door, r) == FILE_VIEW_DOWNLOAD;
+    const bool is_download = file_view_requested_kind(s->listener, r) == FILE_VIEW_DOWNLOAD;
     TRY(page_site_run_request(s, r, NULL, reply));
-    return is_download ? file_view_plain_refusal(reply) : GZ_OK;
+    return is_download ? file_view_error_to_plain_text(reply) : GZ_OK;
 }

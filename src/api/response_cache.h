@@ -1,12 +1,12 @@
-/* A cache of the responses that pages poll for. A response is rebuilt only when its version has
- * changed, so a poll that finds nothing new costs the same in a bank of any size. Responses hold
- * personal data, so they stay in memory and are wiped on eviction. */
+/* Caches the responses that web pages poll for. A response is rebuilt only when its source data has
+ * changed, so a poll that finds nothing new is cheap even in a large bank. Responses hold personal
+ * data, so they stay in memory and are wiped on eviction. */
 #pragma once
 #include <pthread.h>
 
-#include "app/account_id_filter.h"
+#include "app/account_id_bloom_filter.h"
 #include "base/buf.h"
-#include "compliance/permission.h"
+#include "compliance/permission_table.h"
 #include "core/crypto/hash.h"
 
 /* Each call evicts the responses that exceed these limits, the least recently used first. */
@@ -16,45 +16,47 @@ enum {
     RESPONSE_IDLE_MS = 60 * 1000,
 };
 
-/* Rebuilding may take 1/RESPONSE_BUILD_SHARE of the time, plus a burst of RESPONSE_BUILD_BURST_MS.
- * Beyond that, a poll gets the outdated cached response, unless it is older than RESPONSE_STALE_MS.
- */
+/* Limits the time spent rebuilding cached responses to 1/RESPONSE_BUILD_SHARE of the elapsed time,
+ * plus a burst of RESPONSE_BUILD_BURST_MS. Beyond that limit, polling clients get an outdated
+ * response, up to RESPONSE_STALE_MS old. */
 enum { RESPONSE_BUILD_SHARE = 4, RESPONSE_BUILD_BURST_MS = 1000, RESPONSE_STALE_MS = 60 * 1000 };
 
 struct response_cache {
     pthread_mutex_t         lock;
     struct cached_response *first; /* The most recently used entry. */
-    /* The time at which past rebuilds no longer exceed the share of time that rebuilding may
-     * take. */
-    int64_t                 paid_ms;
+    /* Each rebuild moves this time forward. If it lies too far in the future, rebuilds have used up
+     * their share of time and polling clients get outdated responses. */
+    int64_t                 build_debt_until_ms;
 };
 void response_cache_init(struct response_cache *k);
 void response_cache_fini(struct response_cache *k);
 
-struct response_query {
-    struct bytes name; /* The route, with every parameter that affects the response. */
-    const struct permission_request
-         *permit; /* A response is never shared between different roles or units. */
-    /* If true, accounts with the same role and unit share one response, except for those that the
-     * build callback lists as needing their own. */
-    bool  is_shared;
-    /* True if the page already shows a response and will ask again, so an outdated one may do. */
-    bool  is_poll;
-    void *ctx;
-    /* Hashes into `version` something that changes whenever any source of the response does. This
-     * callback runs before the response is built, so a change in between causes one more build and
-     * is never missed. */
+struct cached_response_request {
+    struct bytes route_key; /* The route, with every parameter that affects the response. */
+    const struct permission_request *permit; /* The caller's access scope. Responses are cached
+                                                separately per role and organisational unit. */
+    /* If true, accounts with the same role and organisational unit share one response, except those
+     * that the `build` callback excludes. */
+    bool                             is_shared;
+    /* True if the browser is polling: it already shows a response and will ask again, so an
+     * outdated response is acceptable. */
+    bool                             is_poll;
+    void                            *ctx;
+    /* Hashes into `version` a value that changes whenever the response's source data changes. It
+     * runs before the response is built, so a change during the build causes another build and is
+     * never missed. */
     enum gz_err (*read_version)(void *ctx, struct hasher *version);
-    /* Builds the caller's own response if `named` is NULL. Otherwise builds the shared response,
-     * and adds to `named` each account whose own response may differ. */
-    enum gz_err (*build)(void *ctx, struct account_id_filter *named, struct buf *out);
+    /* Builds the response. If `excluded_accounts` is NULL, it builds one for the caller alone.
+     * Otherwise it builds one that accounts share, and adds to `excluded_accounts` each account
+     * that needs its own. */
+    enum gz_err (*build)(void *ctx, struct account_id_filter *excluded_accounts, struct buf *out);
 };
 /* Appends the cached or rebuilt response to *out and sets *digest to its hash. Thread-safe:
  * concurrent calls with the same query wait for one build. Returns GZ_MEMORY, or the error of a
  * callback in *q. */
-enum gz_err response_cache_get(struct response_cache *k, const struct response_query *q,
+enum gz_err response_cache_get(struct response_cache *k, const struct cached_response_request *q,
                                struct buf *out, struct hash *digest);
 
 void cache_version_add_number(struct hasher *version, uint64_t n);
-/* Hashes into `version` everything that determines which loans the permit covers. */
+/* Adds to a cache version hash everything that determines which loans the user may see. */
 void cache_version_add_permit(struct hasher *version, const struct permission_request *p);

@@ -5,15 +5,16 @@
 #include "api/audit_request.h"
 #include "host/json_member.h"
 
-/* The characters that end a route's path template and begin its condition on the body. */
+/* In a route's name, either of these characters ends the path and begins a condition on the JSON
+ * body, as in "POST /x:drop". */
 static const char body_marks[] = ":(";
 
-static bool path_matches_template(struct bytes template, struct bytes path, struct bytes *names);
+static bool path_matches_template(struct bytes template, struct bytes path, struct bytes *values);
 
-/* Matches a template that begins with a {placeholder}. The placeholder takes the shortest value
- * with which the rest matches. */
+/* Matches a path against a route template that begins with a {placeholder}. The placeholder takes
+ * the shortest value that lets the rest of the path match. */
 /* NOLINTNEXTLINE(misc-no-recursion): once for each brace of a template of ours */
-static bool placeholder_matches(struct bytes template, struct bytes path, struct bytes *names)
+static bool path_matches_placeholder(struct bytes template, struct bytes path, struct bytes *values)
 {
     const size_t       close = bytes_find(template, '}');
     const struct bytes behind = bytes_slice(template, close + 1, template.n);
@@ -21,41 +22,42 @@ static bool placeholder_matches(struct bytes template, struct bytes path, struct
     const size_t       segment = bytes_find(path, '/');
     if (!is_any && segment == 0) return false;
     for (size_t n = is_any ? 0 : segment; n <= (is_any ? path.n : segment); n++) {
-        names[0] = bytes_slice(path, 0, n);
-        if (path_matches_template(behind, bytes_slice(path, n, path.n), names + 1)) return true;
+        values[0] = bytes_slice(path, 0, n);
+        if (path_matches_template(behind, bytes_slice(path, n, path.n), values + 1)) return true;
     }
     return false;
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): as above */
-static bool path_matches_template(struct bytes template, struct bytes path, struct bytes *names)
+static bool path_matches_template(struct bytes template, struct bytes path, struct bytes *values)
 {
     const size_t open = bytes_find(template, '{');
     if (open == template.n) return bytes_eq(template, path);
     return bytes_starts(path, bytes_slice(template, 0, open)) &&
-           placeholder_matches(bytes_slice(template, open, template.n),
-                               bytes_slice(path, open, path.n), names);
+           path_matches_placeholder(bytes_slice(template, open, template.n),
+                                    bytes_slice(path, open, path.n), values);
 }
 
-/* Tests a route's condition on the body. `wanted` has the form "", ":drop", "(all)" or
- * ":file(task)". */
-static bool body_matches_condition(struct bytes wanted, const json_t *body)
+/* Returns whether the JSON body meets a route's condition. "" always matches. ":drop" requires the
+ * field `act` to be "drop", and "(all)" requires a field `all` that is not null or false.
+ * ":file(task)" combines both kinds. */
+static bool body_matches_condition(struct bytes condition, const json_t *body)
 {
-    const size_t open = bytes_find(wanted, '(');
-    if (open > 0 && !bytes_eq(bytes_slice(wanted, 1, open), json_member_bytes(body, "act")))
+    const size_t open = bytes_find(condition, '(');
+    if (open > 0 && !bytes_eq(bytes_slice(condition, 1, open), json_member_bytes(body, "act")))
         return false;
-    if (open == wanted.n) return true;
-    const struct bytes name = bytes_slice(wanted, open + 1, wanted.n - 1);
+    if (open == condition.n) return true;
+    const struct bytes name = bytes_slice(condition, open + 1, condition.n - 1);
     const json_t      *member = json_object_getn(body, (const char *)name.p, name.n);
     return member != NULL && !json_is_null(member) && !json_is_false(member);
 }
 
-enum gz_err route_find(enum route_listener door, const struct http_request *r, const json_t *body,
-                       struct routed *out)
+enum gz_err route_find(enum route_listener listener, const struct http_request *r,
+                       const json_t *body, struct routed *out)
 {
     const size_t method = strlen(r->method);
     for (const struct route *route = route_table; route < route_table + route_table_n; route++) {
-        if ((route->doors & door) == 0 || strncmp(route->name, r->method, method) != 0 ||
+        if ((route->doors & listener) == 0 || strncmp(route->name, r->method, method) != 0 ||
             route->name[method] != ' ')
             continue;
         const char *path = route->name + method + 1;
@@ -65,7 +67,7 @@ enum gz_err route_find(enum route_listener door, const struct http_request *r, c
             !body_matches_condition(bytes_str(path + template.n), body))
             continue;
         *out = found;
-        audit_request_set_route(door, r, body, out);
+        audit_request_set_route(listener, r, body, out);
         return GZ_OK;
     }
     return GZ_MISSING;
@@ -81,14 +83,14 @@ bool route_is(const struct route *route, const char *name)
 bool route_admits(const struct route *route, enum role role)
 {
     if (route->asks == ASKS_NOTHING) return true;
-    if (route->asks == ASKS_NAME && role_is_from_first_release(role)) return true;
+    if (route->asks == ASKS_NAME && role_existed_in_first_release(role)) return true;
     return permission_names(route->act, role);
 }
 
-enum gz_err route_enter(enum route_listener door, const struct http_request *r, enum role role,
+enum gz_err route_enter(enum route_listener listener, const struct http_request *r, enum role role,
                         struct routed *out)
 {
-    TRY(route_find(door, r, NULL, out));
+    TRY(route_find(listener, r, NULL, out));
     return route_admits(out->route, role) ? GZ_OK : GZ_DENIED;
 }
 

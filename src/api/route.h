@@ -1,52 +1,53 @@
 /* The route table: every operation of every listener, with the permission that it needs
- * (compliance/permission.h). All listeners route only through this table, so an operation without a
- * row cannot be reached. */
+ * (compliance/permission_table.h). All listeners route only through this table, so an operation
+ * without a row cannot be reached. */
 #pragma once
 #include <jansson.h>
 
-#include "compliance/budget.h"
-#include "compliance/permission.h"
+#include "compliance/request_rate_budgets.h"
+#include "compliance/permission_table.h"
 #include "host/http_server.h"
 
 enum route_listener {
     AT_BANK_PAGES = 1 << 0,
-    AT_PHONE = 1 << 1,
+    AT_CUSTOMER_PAGES = 1 << 1,
     AT_COURT_PAGES = 1 << 2,
-    AT_OPEN_PAGES = 1 << 3,
+    AT_PUBLIC_PAGES = 1 << 3,
     AT_PUSH_API = 1 << 4,
-    AT_COURT_CALLS = 1 << 5,
+    AT_COURT_CALLBACKS = 1 << 5,
     AT_FILING_API = 1 << 6,
     AT_BANK_SOCKET = 1 << 7,
     AT_COURT_SOCKET = 1 << 8,
     AT_ROBOT_SOCKET = 1 << 9,
     AT_PARTY_PAGES = 1 << 10,
-    /* Called by the court's identity service, on the same listener as the filing API. */
+    /* The API at which the court's identity service gets sign-in tickets. It shares the filing
+     * API's port. */
     AT_TICKET_API = 1 << 11,
 };
 
-/* What the router requires of a caller. For compatibility, a released command still admits
- * everybody whom it admitted at its release. */
-enum route_requirement {
-    /* The caller's role must have the route's permission. A page refuses others with the code
-     * `role` and a generic message. */
+/* The access check that the router applies to a route's callers. For backward compatibility, a
+ * command from an earlier release still admits every role that it admitted then. */
+enum route_access_rule {
+    /* The caller's role must have the route's permission. Other callers get the error code `role`
+     * and a generic message. */
     ASKS_ROLE,
-    /* The caller's role must have the route's permission. Others get GZ_DENIED with the action's
-     * own message. */
+    /* The caller's role must have the route's permission. Other callers get GZ_DENIED with an error
+     * message specific to the action. */
     ASKS_ROLE_WORDS,
-    /* The caller's role must have the route's permission, or have existed in the released
-     * version. */
+    /* The caller's role must have the route's permission. For backward compatibility, the roles
+     * that existed in the product's first release are admitted even without it. */
     ASKS_NAME,
-    ASKS_NOTHING /* Anybody who can open the socket is admitted. */
+    ASKS_NOTHING /* No role is checked: anybody who can open the local socket is admitted. */
 };
 
 struct route {
     unsigned               doors;
     /* The method and path template, such as "GET /api/suits/{id}". {name} matches one segment and
-     * {name*} any text. The suffix ":drop" matches only if the body's `act` is "drop", and "(all)"
-     * only if the body has the field `all`. The first matching row wins. */
+     * {name*} any text. A suffix adds a condition on the JSON body: ":drop" requires its field
+     * `act` to be "drop", and "(all)" requires a field `all`. The first matching route wins. */
     const char            *name;
     enum act               act;
-    enum route_requirement asks;
+    enum route_access_rule asks;
     /* The rate limit. Required if a customer or an anonymous caller can use the route. */
     enum budget_kind       budget;
 };
@@ -60,8 +61,8 @@ struct routed {
     struct bytes        names[ROUTE_NAMES_MAX];
 };
 /* Finds the request's route on this listener. `body` may be NULL. GZ_MISSING: there is none. */
-enum gz_err route_find(enum route_listener door, const struct http_request *r, const json_t *body,
-                       struct routed *out);
+enum gz_err route_find(enum route_listener listener, const struct http_request *r,
+                       const json_t *body, struct routed *out);
 /* Returns whether a handler registered under `name` serves this route. The handler of "POST /x"
  * also serves "POST /x:drop". */
 bool        route_is(const struct route *route, const char *name);
@@ -69,7 +70,7 @@ bool        route_is(const struct route *route, const char *name);
 bool        route_admits(const struct route *route, enum role role);
 /* Finds the request's route and checks that `role` may call it, for a listener whose callers all
  * have one role. GZ_MISSING: no such route. GZ_DENIED: the role is not admitted. */
-enum gz_err route_enter(enum route_listener door, const struct http_request *r, enum role role,
+enum gz_err route_enter(enum route_listener listener, const struct http_request *r, enum role role,
                         struct routed *out);
 
 /* Binds a route's name to a plain HTTP handler. */

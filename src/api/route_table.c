@@ -6,14 +6,14 @@ enum {
     BANK = AT_BANK_PAGES,
     DESK = AT_COURT_PAGES,
     PAGES = BANK | DESK,
-    PHONE = AT_PHONE,
+    PHONE = AT_CUSTOMER_PAGES,
     PARTY = AT_PARTY_PAGES,
     TICKETS = AT_TICKET_API,
-    OPEN = AT_OPEN_PAGES,
+    OPEN = AT_PUBLIC_PAGES,
     PUSH = AT_PUSH_API,
     FILING = AT_FILING_API,
     APIS = PUSH | FILING,
-    CALLS = AT_COURT_CALLS,
+    CALLS = AT_COURT_CALLBACKS,
     SOCKET = AT_BANK_SOCKET,
     COURT = AT_COURT_SOCKET,
     SOCKETS = SOCKET | COURT,
@@ -45,7 +45,7 @@ const struct route     route_table[] = {
     {PAGES, "POST /api/accounts/{name}/events:deny", ACT_ACCOUNT_ALLOW, ASKS_ROLE},
     {PAGES, "POST /api/accounts/{name}/events", ACT_ACCOUNT_ASK, ASKS_ROLE},
 
-    /* The bank's pages. */
+    /* Routes of the bank staff's web UI. */
     {BANK, "GET /api/about", ACT_OPEN, ASKS_ROLE, BUDGET_STRANGER_READ},
     {BANK, "GET /api/about/{month}/report", ACT_OPEN, ASKS_ROLE, BUDGET_STRANGER_FILE},
     {BANK, "GET /api/about/{month}/certificate", ACT_OPEN, ASKS_ROLE, BUDGET_STRANGER_FILE},
@@ -86,7 +86,7 @@ const struct route     route_table[] = {
     {BANK, "POST /api/loans/find", ACT_LOAN_FIND, ASKS_ROLE},
     {BANK, "GET /api/loans/{id}/records", ACT_SUIT_READ, ASKS_ROLE},
     {BANK, "GET /api/loans/{id}/records/{record}", ACT_SUIT_READ, ASKS_ROLE},
-    {BANK, "POST /api/loans/{id}/events", ACT_SUIT_MEND, ASKS_ROLE_WORDS},
+    {BANK, "POST /api/loans/{id}/events", ACT_SUIT_AMEND, ASKS_ROLE_WORDS},
     {BANK, "POST /api/reveal", ACT_REVEAL, ASKS_ROLE},
     {BANK, "GET /api/exports", ACT_EXPORT_READ, ASKS_ROLE},
     {BANK, "POST /api/exports", ACT_EXPORT_ASK, ASKS_ROLE},
@@ -124,10 +124,10 @@ const struct route     route_table[] = {
     {BANK, "GET /api/suits/{id}/evidence/{record}", ACT_SUIT_READ, ASKS_ROLE},
     {BANK, "POST /api/suits/{id}/archive", ACT_EVIDENCE_DISCLOSE, ASKS_ROLE},
     {BANK, "GET /api/suits/{id}/facts", ACT_SUIT_READ, ASKS_ROLE},
-    {BANK, "POST /api/suits/{id}/events", ACT_SUIT_MEND, ASKS_ROLE_WORDS},
+    {BANK, "POST /api/suits/{id}/events", ACT_SUIT_AMEND, ASKS_ROLE_WORDS},
     {BANK, "POST /api/suits/{id}/verify", ACT_SUIT_READ, ASKS_ROLE},
     {BANK, "POST /api/suits/{id}/draft", ACT_SUIT_DRAFT, ASKS_ROLE_WORDS},
-    {BANK, "POST /api/suits/{id}/answers", ACT_SUIT_MEND, ASKS_ROLE_WORDS},
+    {BANK, "POST /api/suits/{id}/answers", ACT_SUIT_AMEND, ASKS_ROLE_WORDS},
     {BANK, "POST /api/suits/{id}/review:drop", ACT_SUIT_DROP, ASKS_ROLE_WORDS},
     {BANK, "POST /api/suits/{id}/review", ACT_SUIT_REVIEW, ASKS_ROLE_WORDS},
     {BANK, "POST /api/suits/{id}/check", ACT_SUIT_CHECK, ASKS_ROLE},
@@ -212,7 +212,7 @@ const struct route     route_table[] = {
     {BANK, "POST /api/robots/stop", ACT_ROBOT_STEER, ASKS_ROLE},
     {BANK, "POST /api/robots/again", ACT_ROBOT_STEER, ASKS_ROLE},
 
-    /* The phone's pages. */
+    /* Routes of the customers' mobile pages. */
     {PHONE, "GET /phone/api/session", ACT_SESSION, ASKS_ROLE, BUDGET_READ},
     {PHONE, "POST /phone/api/session", ACT_SESSION, ASKS_ROLE, BUDGET_SIGN_IN},
     {PHONE, "POST /phone/api/session/end", ACT_SESSION, ASKS_ROLE, BUDGET_STRANGER_READ},
@@ -248,7 +248,7 @@ const struct route     route_table[] = {
     {PHONE, "GET /phone/api/suits/{reference}/evidence/{number}/certificate", ACT_PHONE_READ,
      ASKS_ROLE, BUDGET_FILE},
 
-    /* The courts' pages. */
+    /* Routes of the court staff's web UI. */
     {DESK, "GET /api/counts", ACT_DESK_READ, ASKS_ROLE},
     {DESK, "GET /api/inbox", ACT_DESK_READ, ASKS_ROLE},
     {DESK, "POST /api/inbox/find", ACT_DESK_READ, ASKS_ROLE},
@@ -326,7 +326,7 @@ const struct route     route_table[] = {
     {DESK, "POST /api/notices", ACT_DESK_DECIDE, ASKS_ROLE},
     {DESK, "POST /api/rulings", ACT_DESK_RULE, ASKS_ROLE},
 
-    /* The audit log. */
+    /* Routes that read and export the audit log. */
     {PAGES, "GET /api/log", ACT_LOG_READ, ASKS_ROLE},
     {PAGES, "POST /api/log", ACT_LOG_READ, ASKS_ROLE},
     {PAGES, "POST /api/log/check", ACT_LOG_READ, ASKS_ROLE},
@@ -335,13 +335,13 @@ const struct route     route_table[] = {
     {SOCKETS, "POST /control/log:check", ACT_LOG_READ, ASKS_ROLE_WORDS},
     {SOCKETS, "POST /control/log:export", ACT_LOG_TAKE, ASKS_ROLE_WORDS},
 
-    /* The public pages. */
+    /* Routes of the public pages, which need no sign-in. */
     {OPEN, "GET /open/api/house", ACT_OPEN, ASKS_ROLE, BUDGET_STRANGER_READ},
     {OPEN, "GET /open/api/policy", ACT_OPEN, ASKS_ROLE, BUDGET_STRANGER_READ},
     {OPEN, "GET /open/api/chain", ACT_OPEN, ASKS_ROLE, BUDGET_STRANGER_READ},
     {OPEN, "GET /open/api/entries", ACT_OPEN, ASKS_ROLE, BUDGET_STRANGER_READ},
 
-    /* The APIs for programs, and the defendants' pages. */
+    /* Routes of the APIs for other programs, and of the defendants' pages. */
     {PUSH, "POST /v1/evidence", ACT_EVIDENCE_ADD, ASKS_ROLE},
     {PUSH, "POST /v1/evidence/batches", ACT_EVIDENCE_ADD, ASKS_ROLE},
     {PUSH, "POST /v1/evidence/check", ACT_EVIDENCE_ADD, ASKS_ROLE},
@@ -455,8 +455,8 @@ const struct route     route_table[] = {
     {SOCKET, "POST /control/cases:done", ACT_TASK_DONE, ASKS_NAME},
     {SOCKET, "POST /control/cases:take", ACT_SUIT_ENTER, ASKS_NAME},
 
-    /* The commands about robots, on the bank's command socket and on the robots' own socket. The
-     * latter admits only the actions that the permission table grants to robots. */
+    /* Commands that control the RPA robots. They are served on the bank's command socket and on the
+     * robots' own socket, which admits only the actions that robots are permitted. */
     {ROBOTS, "POST /control/robots:list", ACT_ROBOT_READ, ASKS_NAME},
     {ROBOTS, "POST /control/robots:collect", ACT_ROBOT_COLLECT, ASKS_NAME},
     {ROBOTS, "POST /control/robots:reply", ACT_ROBOT_STEER, ASKS_NAME},

@@ -1,35 +1,41 @@
 /* One action that is to be written to the audit log (docs/dev/audit-log.md). */
 #pragma once
 #include "base/time.h"
-#include "store/people/account.h"
+#include "store/people/user_account.h"
 #include "store/people/audit_line.h"
 
 enum { AUDIT_NAME_SIZE = 132, AUDIT_WORD_SIZE = 48, AUDIT_REASON_SIZE = 601 };
 enum { AUDIT_REFERENCE_SIZE = 65 };
 
-/* The object of an action, such as a loan or a suit. */
+/* The thing that an audited action was performed on, such as a loan or a suit. */
 struct audit_object {
-    char        number[AUDIT_NAME_SIZE]; /* a handle or a number, never a person's name */
-    /* the object's loan; 0 if there is none, or if the object's number already identifies it */
+    /* The object's ID or reference number, never a person's name. */
+    char        number[AUDIT_NAME_SIZE];
+    /* The loan to which the object belongs. 0 if there is none, or if `number` already identifies
+     * the loan. */
     int64_t     matter_id;
-    const char *refusal; /* a static error code, set if only this object was refused */
-    char        suit[AUDIT_REFERENCE_SIZE]; /* at the bank: the loan's suit; may be empty */
-    int64_t     filing_id; /* at a court: the ID of the filing that the object is; 0 if unknown */
+    /* A static error code, set if the request was refused for this object only. */
+    const char *refusal;
+    /* On the bank's server: the reference of the loan's suit. May be empty. */
+    char        suit[AUDIT_REFERENCE_SIZE];
+    /* On a court's server: the ID of the filing, if the object is one. 0 if unknown. */
+    int64_t     filing_id;
 };
 /* One line to be written to the audit log. The struct is safe to copy, because all its pointers
  * refer to static strings. */
 struct audit_entry {
     struct time         at;
-    const char         *act, *door, *route;
-    /* distinguishes actions that share a route (compliance/audit_name.h); may be NULL */
+    const char         *act, *listener, *route;
+    /* Tells apart audited actions that share one route (compliance/audit_name.h). May be NULL. */
     const char         *detail;
-    char                item[AUDIT_NAME_SIZE]; /* what was entered or downloaded, in Chinese */
-    char                by[AUDIT_NAME_SIZE], unit[ACCOUNT_BRANCH_MAX + 1];
+    /* A Chinese label of what the user entered or downloaded. */
+    char                item_label[AUDIT_NAME_SIZE];
+    char                actor[AUDIT_NAME_SIZE], unit[ACCOUNT_BRANCH_MAX + 1];
     enum role           role;
-    char                event[AUDIT_WORD_SIZE]; /* the `act` field of the request's body */
+    char                body_action[AUDIT_WORD_SIZE]; /* the `act` field of the request's body */
     char                from[AUDIT_WORD_SIZE], request[AUDIT_WORD_SIZE], result[AUDIT_WORD_SIZE];
     char                reason[AUDIT_REASON_SIZE];
-    struct audit_object thing;
+    struct audit_object object;
     bool                has_count;
     int64_t             count;
 };
@@ -41,6 +47,6 @@ void audit_copy_text(struct bytes text, char *out, size_t size);
 /* Appends the entries to the audit log. Call inside a transaction. */
 enum gz_err audit_entries_write(struct db *db, const struct audit_entry *entries, size_t n);
 /* Logs a command that works directly on the database. Call inside a transaction. `act` must be
- * static; `by`, `thing` and `reason` may be NULL. */
-enum gz_err audit_command(struct db *db, const char *by, const char *act, const char *thing,
+ * static; `by`, `object` and `reason` may be NULL. */
+enum gz_err audit_command(struct db *db, const char *by, const char *act, const char *object,
                           const char *reason);

@@ -4,50 +4,53 @@
 #pragma once
 #include "app/audit_entry.h"
 
-void audit_note_account(const struct account *who);
+void audit_note_set_account(const struct account *who);
 /* Notes the account of a sign-in attempt, before the caller has proved to own it. */
-void audit_note_claimed_account(const struct account *claimed);
+void audit_note_unverified_account(const struct account *claimed);
 void audit_note_program(const char *name, enum role role);
-/* Notes that all access checks have passed. The next transaction then belongs to the action and
- * also writes its audit lines. */
-void audit_note_access_granted(void);
+/* Notes that the request has passed all access checks. The next database transaction is then taken
+ * to be the action itself, and also writes the request's audit log lines. */
+void audit_note_mark_access_granted(void);
 
 /* Records an object that the request accesses. Each object gets its own audit log line. A request
  * that only lists loans does not record them. */
-void audit_note_object(struct bytes number);
+void audit_note_add_accessed_object(struct bytes number);
 void audit_note_loan(int64_t matter_id);
-/* Sets the suit reference for the audit log line of the next loan that the request accesses. Call
- * this before loan_check_scope_and_audit. */
-void audit_note_suit(struct bytes reference);
+/* Sets the suit reference that the audit log will record with the next loan that this request
+ * accesses. Call this before loan_check_user_access_and_audit. */
+void audit_note_set_next_suit(struct bytes reference);
 /* Records, for the audit log, that the request accesses a filing at a court. The ID is needed
  * because two filers may use the same reference. */
-void audit_note_filing(const char *reference, int64_t id);
-/* Records the loan for the audit log, but only if the request itself asks for certificates. Many
- * other actions issue certificates internally. */
+void audit_note_add_filing(const char *reference, int64_t id);
+/* Records in the audit log that a certificate was issued for this loan, but only if the user asked
+ * for certificates. Certificates that other actions issue internally are not logged. */
 void audit_note_certificate(int64_t matter_id);
-/* Marks only the object that was noted last as refused. `code` must be static. If that object is
- * noted again, it gets another line. */
-void audit_note_refusal(const char *code);
-/* Forgets the objects recorded so far for the audit log. This is for a request that first checks
- * access to all its objects and may later refuse single ones. Such a request calls this before its
- * first transaction, and records each object again as it is processed. */
+/* Records for the audit log that the request was refused for the most recently noted object only.
+ * `error_code` must be a static string. If that object is noted again, it gets another log line. */
+void audit_note_mark_object_refused(const char *error_code);
+/* Clears the list of objects that the current request will write to the audit log. A bulk request
+ * calls this after checking access to all its objects and before its first transaction. It then
+ * adds each object again as it processes or refuses it. */
 void audit_note_clear_objects(void);
-/* Sets the `reason` of the request's audit lines to a remark by the program. */
-void audit_note_reason(struct bytes remark);
-/* Notes what the user's action has entered, drafted or downloaded, such as 收到判决书. `label` must
- * be the program's own words, because the log is not encrypted. */
-void audit_note_item_label(const char *label);
+/* Sets the `reason` field of the current request's audit log lines. `remark` is text written by the
+ * program, not by the user. */
+void audit_note_set_reason(struct bytes remark);
+/* Notes for the audit log what the user has entered, drafted or downloaded, such as 收到判决书
+ * (judgment received). `label` must be fixed program text, never user data, because the log is not
+ * encrypted. */
+void audit_note_set_item_label(const char *label);
 /* Notes how many items a list or an export showed. */
-void audit_note_result_count(size_t n);
+void audit_note_set_listed_count(size_t item_count);
 
 struct audit_note {
-    struct audit_entry entry;  /* entry.thing is the object that the request itself names */
-    struct buf         things; /* array of struct audit_object */
-    /* 1-based position of the most recent object in the request's array of audited objects */
+    /* The request's audit log entry. entry.object is the object that the request itself names. */
+    struct audit_entry entry;
+    struct buf         objects; /* array of struct audit_object */
+    /* The 1-based position in `objects` of the object that was noted last. */
     size_t             latest;
     char               next_suit[AUDIT_REFERENCE_SIZE];
-    bool               is_admitted, is_list, wants_certificates;
-    /* true once the caller is verified, and not merely claims an account */
+    bool               is_access_granted, is_list, wants_certificates;
+    /* True once the caller is authenticated, and has not merely named an account. */
     bool               is_identified;
     enum gz_err        failure;
 };

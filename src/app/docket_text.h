@@ -1,7 +1,8 @@
 /* Chinese display text for docket entries, the same on every page. `labels` come from the courts'
- * acceptance rules and may be NULL. They cover the codes that have no label in docket_code.h. */
+ * acceptance rules and may be NULL. They cover the codes that have no label in
+ * docket_entry_codes.h. */
 #pragma once
-#include "app/docket.h"
+#include "app/docket_decoding.h"
 
 /* Returns the entry's short label, or "" if none is known. */
 const char *docket_entry_label(const json_t *labels, const struct docket_entry *e);

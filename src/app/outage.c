@@ -9,18 +9,20 @@ enum { AFTERMATH_MS = 3000 };
 
 static _Atomic int64_t aftermath_until_ms;
 static struct db_pool *followed_pool;
-/* This database session runs no statement, so all threads may query its health. */
+/* This database session is used only to ask for the server's health. It runs no SQL, so all threads
+ * may share it. */
 static struct db      *followed;
 
 static const struct {
     const char *name, *sentence;
 } states[] = {
-    [DB_SERVER_WELL] = {"well", NULL},
-    [DB_SERVER_AWAY] = {"away",
-                        "数据库暂时无法连接，正在自动重连。已完成的操作不受影响，请稍后重试。"},
-    [DB_SERVER_WAITS] = {"waits", "数据库正在等待备库确认，暂时无法保存新内容。请稍后重试。"},
-    [DB_SERVER_SET_BACK] = {"set_back",
-                            "数据库缺少已确认的内容，已停止保存新内容。请运维人员处理。"},
+    [DB_SERVER_HEALTHY] = {"well", NULL},
+    [DB_SERVER_UNREACHABLE] =
+        {"away", "数据库暂时无法连接，正在自动重连。已完成的操作不受影响，请稍后重试。"},
+    [DB_SERVER_COMMIT_STALLED] = {"waits",
+                                  "数据库正在等待备库确认，暂时无法保存新内容。请稍后重试。"},
+    [DB_SERVER_LOST_COMMITS] = {"set_back",
+                                "数据库缺少已确认的内容，已停止保存新内容。请运维人员处理。"},
 };
 
 enum gz_err outage_start_tracking(struct db_pool *pool)
@@ -47,18 +49,18 @@ struct db_server_health outage_database_health(void)
 {
     if (followed == NULL) return (struct db_server_health){0};
     const struct db_server_health h = db_server_health(followed);
-    if (h.state != DB_SERVER_WELL) aftermath_until_ms = clock_monotonic_ms() + AFTERMATH_MS;
+    if (h.state != DB_SERVER_HEALTHY) aftermath_until_ms = clock_monotonic_ms() + AFTERMATH_MS;
     return h;
 }
 
 bool outage_is_on(void)
 {
-    return outage_database_health().state != DB_SERVER_WELL;
+    return outage_database_health().state != DB_SERVER_HEALTHY;
 }
 
 bool outage_stops_reading(void)
 {
-    return outage_database_health().state == DB_SERVER_AWAY;
+    return outage_database_health().state == DB_SERVER_UNREACHABLE;
 }
 
 const char *outage_sentence(void)
@@ -76,8 +78,8 @@ json_t *outage_encode(void)
 {
     const struct db_server_health h = outage_database_health();
     return json_pack("{s:s, s:I, s:s, s:o?}", "state", states[h.state].name, "for_ms",
-                     (json_int_t)h.for_ms, "primary", h.primary, "cause",
-                     h.state == DB_SERVER_AWAY ? json_string(h.cause) : NULL);
+                     (json_int_t)h.unhealthy_for_ms, "primary", h.primary, "cause",
+                     h.state == DB_SERVER_UNREACHABLE ? json_string(h.cause) : NULL);
 }
 
 void outage_probe_database(void)

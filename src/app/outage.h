@@ -23,8 +23,9 @@ bool                    outage_stops_reading(void);
 /* Returns a Chinese message for requests refused during an outage, or NULL if there is no
  * outage. */
 const char             *outage_sentence(void);
-/* Returns the database server's health as a new {"state", "for_ms", "primary", "cause"}. "state" is
- * "well", "away", "waits" or "set_back". */
+/* Returns the database server's health as a new JSON object {"state", "for_ms", "primary",
+ * "cause"}. "state" is "well", "away" (unreachable), "waits" (for its standby) or "set_back"
+ * (committed data were lost). */
 json_t                 *outage_encode(void);
 const char             *outage_state_name(enum db_server_state state);
 

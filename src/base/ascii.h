@@ -1,4 +1,4 @@
-/* Parses ASCII digits independently of the locale. Pure. */
+/* Parses ASCII digits independently of the locale. No I/O. */
 #pragma once
 #include "base/bytes.h"
 

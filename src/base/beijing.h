@@ -1,4 +1,4 @@
-/* Beijing time (UTC+8 all year), in which all dates and times are shown to people. Pure. */
+/* Beijing time (UTC+8 all year), in which all dates and times are shown to people. No I/O. */
 #pragma once
 #include "base/date.h"
 #include "base/time.h"

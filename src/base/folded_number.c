@@ -13,7 +13,7 @@ static bool is_upper_case_or_digit(uint8_t c)
     return (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
 }
 
-static bool is_number_separator(uint32_t r)
+static bool is_loan_number_separator(uint32_t r)
 {
     if (r < 0x80) return !is_upper_case_or_digit((uint8_t)r) && !(r >= 'a' && r <= 'z');
     return (r >= 0x2010 && r <= 0x2015) || r == 0x2212;
@@ -26,7 +26,7 @@ enum gz_err folded_number_add(struct bytes number, struct buf *out)
     for (size_t at = 0; at < number.n;) {
         uint8_t  bytes[4];
         uint32_t r = full_width_to_ascii(text_next_rune(number, &at));
-        if (is_number_separator(r)) {
+        if (is_loan_number_separator(r)) {
             has_mark = true;
             continue;
         }
@@ -43,7 +43,7 @@ static bool is_digit_at(struct bytes text, size_t at)
     return at < text.n && text.p[at] >= '0' && text.p[at] <= '9';
 }
 
-enum gz_err folded_number_add_loose_form(struct bytes number, struct buf *out)
+enum gz_err append_number_for_fuzzy_match(struct bytes number, struct buf *out)
 {
     DEFER(buf_fini) struct buf folded = {0};
     TRY(folded_number_add(number, &folded));
@@ -59,7 +59,7 @@ enum gz_err folded_number_add_loose_form(struct bytes number, struct buf *out)
     return GZ_OK;
 }
 
-bool folded_number_is_already_folded(struct bytes number)
+bool loan_number_is_normalised(struct bytes number)
 {
     bool was_mark = true; /* Starts as true, so that a leading dash is rejected. */
     for (size_t i = 0; i < number.n; i++) {
@@ -70,7 +70,7 @@ bool folded_number_is_already_folded(struct bytes number)
     return !was_mark;
 }
 
-enum gz_err folded_number_add_case_number(struct bytes typed, struct buf *out)
+enum gz_err append_normalised_case_number(struct bytes typed, struct buf *out)
 {
     DEFER(buf_fini) struct buf narrow = {0};
     TRY(folded_number_add(typed, &narrow));

@@ -4,7 +4,7 @@
 #include <string.h>
 
 /* Frees the pointer that is stored at `address`. The pointer may have any type. */
-static inline void free_owned(void *address)
+static inline void free_pointer_at(void *address)
 {
     free(*(void **)address);
 }

@@ -16,9 +16,9 @@ static size_t count_leading_capitals(struct bytes text)
     return n;
 }
 
-static enum check_digit format_check_result(bool is_right)
+static enum check_digit format_check_to_result_code(bool is_well_formed)
 {
-    return is_right ? CHECK_DIGIT_OK : CHECK_DIGIT_FORM;
+    return is_well_formed ? CHECK_DIGIT_OK : CHECK_DIGIT_FORM;
 }
 
 /* Whether the number starts with the region code of Hong Kong, Macao or Taiwan. These codes have no
@@ -44,11 +44,11 @@ static enum check_digit check_hk_macao_taiwan_permit(struct bytes number, struct
 
 /* Checks the number of a foreigner's permanent residence card. By GA 2102-2023 it has 18 digits,
  * the first a 9. Older cards have three letters and twelve digits. */
-static enum check_digit check_foreign_resident(struct bytes number, struct date today)
+static enum check_digit check_foreign_resident_card_number(struct bytes number, struct date today)
 {
     if (number.n == 15)
-        return format_check_result(count_leading_capitals(number) == 3 &&
-                                   count_digits(bytes_slice(number, 3, 15)) == 12);
+        return format_check_to_result_code(count_leading_capitals(number) == 3 &&
+                                           count_digits(bytes_slice(number, 3, 15)) == 12);
     return number.n > 0 && number.p[0] == '9' ? id_number_check(number, today) : CHECK_DIGIT_FORM;
 }
 
@@ -58,17 +58,18 @@ static enum check_digit check_hong_kong_permit_number(struct bytes number, struc
 {
     (void)today;
     if (number.n != 9 && number.n != 11) return CHECK_DIGIT_FORM;
-    return format_check_result((number.p[0] == 'H' || number.p[0] == 'M') &&
-                               count_digits(bytes_slice(number, 1, number.n)) == number.n - 1);
+    return format_check_to_result_code((number.p[0] == 'H' || number.p[0] == 'M') &&
+                                       count_digits(bytes_slice(number, 1, number.n)) ==
+                                           number.n - 1);
 }
 
 static enum check_digit check_taiwan_permit_number(struct bytes number, struct date today)
 {
     (void)today;
-    return format_check_result(number.n == 8 && count_digits(number) == 8);
+    return format_check_to_result_code(number.n == 8 && count_digits(number) == 8);
 }
 
-static enum check_digit check_passport(struct bytes number, struct date today)
+static enum check_digit check_passport_number(struct bytes number, struct date today)
 {
     size_t n = 0, digits = 0;
     (void)today;
@@ -77,7 +78,7 @@ static enum check_digit check_passport(struct bytes number, struct date today)
         if (count_digits(one) + count_leading_capitals(one) == 0) return CHECK_DIGIT_FORM;
         digits += count_digits(one);
     }
-    return format_check_result(n >= PASSPORT_MIN && n <= PASSPORT_MAX && digits > 0);
+    return format_check_to_result_code(n >= PASSPORT_MIN && n <= PASSPORT_MAX && digits > 0);
 }
 
 static const struct {
@@ -95,13 +96,13 @@ static const struct {
     [DOCUMENT_PERMANENT_RESIDENT] =
         {"外国人永久居留身份证",
          "外国人永久居留身份证号码为 18 位，以 9 开头；旧证为 3 位大写字母加 12 位数字",
-         check_foreign_resident},
+         check_foreign_resident_card_number},
     [DOCUMENT_HONG_KONG_PERMIT] = {"港澳居民来往内地通行证",
                                    "港澳居民来往内地通行证号码为 H 或 M 加 8 位数字，旧证加 10 位",
                                    check_hong_kong_permit_number},
     [DOCUMENT_TAIWAN_PERMIT] = {"台湾居民来往大陆通行证", "台湾居民来往大陆通行证号码为 8 位数字",
                                 check_taiwan_permit_number},
-    [DOCUMENT_PASSPORT] = {"护照", "护照号码为 6 至 9 位数字和大写字母", check_passport},
+    [DOCUMENT_PASSPORT] = {"护照", "护照号码为 6 至 9 位数字和大写字母", check_passport_number},
 };
 
 const char *identity_document_name(enum identity_document d)

@@ -1,17 +1,18 @@
-/* The identity documents that a bank accepts, and the format of each one's number. Pure. */
+/* The identity documents that a bank accepts, and the format of each one's number. No I/O. */
 #pragma once
 #include "base/check_digit.h"
 
 enum identity_document {
     DOCUMENT_RESIDENT_CARD,
-    DOCUMENT_INTERIM_CARD, /* temporary card, with the resident card's number */
+    DOCUMENT_INTERIM_CARD, /* temporary identity card, with the same number as the resident card */
     /* Residence permit for mainland residents from Hong Kong, Macao and Taiwan. */
     DOCUMENT_RESIDENCE_PERMIT,
     DOCUMENT_PERMANENT_RESIDENT, /* permanent residence card for foreigners */
     DOCUMENT_HONG_KONG_PERMIT,   /* travel permit for people of Hong Kong and Macao */
     DOCUMENT_TAIWAN_PERMIT,      /* travel permit for people of Taiwan */
     DOCUMENT_PASSPORT,
-    DOCUMENTS /* no document, or an unknown type */
+    /* The number of document types. As a value, it means no document or an unknown type. */
+    DOCUMENTS
 };
 /* Returns the name that evidence records use for the document, such as "居民身份证". */
 const char            *identity_document_name(enum identity_document d);

@@ -29,10 +29,11 @@ static const struct {
             {0xe7e7, COUNT_OF(layouts), layouts},
             {0xe815, COUNT_OF(han), han}};
 
-uint32_t old_character_successor(uint32_t r)
+uint32_t obsolete_code_point_replacement(uint32_t code_point)
 {
     for (size_t i = 0; i < COUNT_OF(runs); i++)
-        if (r - runs[i].first < runs[i].n) return runs[i].successors[r - runs[i].first];
+        if (code_point - runs[i].first < runs[i].n)
+            return runs[i].successors[code_point - runs[i].first];
     return 0;
 }
 
@@ -42,20 +43,20 @@ bool old_character_is_private(uint32_t r)
 }
 
 /* A quick filter: in UTF-8 every obsolete code point begins with 0xEE, and few others do. */
-static bool may_have_old_character(struct bytes text)
+static bool may_have_obsolete_code_point(struct bytes text)
 {
     return text.n > 0 && memchr(text.p, 0xee, text.n) != NULL;
 }
 
 enum gz_err old_character_replace(struct bytes *text, struct arena *arena)
 {
-    if (!may_have_old_character(*text)) return GZ_OK;
+    if (!may_have_obsolete_code_point(*text)) return GZ_OK;
     uint8_t *p = arena_alloc(arena, text->n / 3 * 4 + 4);
     size_t   n = 0;
     if (p == NULL) return GZ_MEMORY;
     for (size_t at = 0, before; at < text->n;) {
         before = at;
-        const uint32_t successor = old_character_successor(text_next_rune(*text, &at));
+        const uint32_t successor = obsolete_code_point_replacement(text_next_rune(*text, &at));
         if (successor != 0) {
             n += text_put_rune(successor, p + n);
             continue;

@@ -7,8 +7,9 @@
 
 enum { SOFT_HYPHEN = 0xad, NAME_DOT = 0xb7 };
 
-/* Each string holds the usual characters for a run of consecutive code points, with '-' where there
- * is none. U+2F3E maps to 户, as mainland fonts draw it, although Unicode gives 戶. */
+/* Each string maps a run of consecutive look-alike code points, such as radicals, to the usual
+ * Chinese characters; '-' means no mapping. U+2F3E maps to 户, as mainland fonts draw it, although
+ * Unicode gives 戶. */
 static const uint32_t radicals[] =
     U"-厂乛乚乙亻冂𠘨刀刂卜㔾小小兀尣尢𡯂巳幺彑彐忄心扌攵-旡日月歺母民氵氺灬爫爫丬牛"
     U"犭王𤴔目示礻𥫗糹纟罓罒㓁冗𦉫羊𦍌𦍋耂肀聿肉𦥑艹艹艹虎衤覀西见角𧢲讠贝𧾷车辶辶辶邑"
@@ -58,7 +59,7 @@ static const struct {
 
 static uint32_t find_lookalike(uint32_t r)
 {
-    const uint32_t successor = old_character_successor(r);
+    const uint32_t successor = obsolete_code_point_replacement(r);
     if (successor != 0) r = successor;
     for (size_t i = 0; i < COUNT_OF(runs); i++)
         if (r - runs[i].first < runs[i].n && runs[i].usual[r - runs[i].first] != '-')
@@ -78,12 +79,12 @@ static bool is_lookalike_dot(uint32_t r)
            r == 0xff65 || r == 0x387;
 }
 
-uint32_t twin_character_usual_form(uint32_t before, uint32_t rune, uint32_t after)
+uint32_t lookalike_to_usual_character(uint32_t before, uint32_t code_point, uint32_t after)
 {
-    if (rune == SOFT_HYPHEN) return 0;
-    if (is_lookalike_dot(rune) && is_chinese_lookalike(before) && is_chinese_lookalike(after))
+    if (code_point == SOFT_HYPHEN) return 0;
+    if (is_lookalike_dot(code_point) && is_chinese_lookalike(before) && is_chinese_lookalike(after))
         return NAME_DOT;
-    return find_lookalike(rune);
+    return find_lookalike(code_point);
 }
 
 /* Whether p starts with a common Chinese character (first byte E4 to E9) or punctuation mark
@@ -122,7 +123,7 @@ enum gz_err twin_character_replace(struct bytes *text, struct arena *arena)
         const uint32_t rune = text_next_rune(*text, &next);
         size_t         behind = next;
         const uint32_t after = next < text->n ? text_next_rune(*text, &behind) : 0;
-        const uint32_t usual = twin_character_usual_form(before, rune, after);
+        const uint32_t usual = lookalike_to_usual_character(before, rune, after);
         before = rune;
         if (p == NULL && usual == rune) continue;
         if (p == NULL) {

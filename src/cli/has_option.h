@@ -1,4 +1,5 @@
-/* Lets a command choose between two forms that have separate option parsers. */
+/* Tests whether a command line contains an option, so that a command can decide which of its option
+ * parsers to use. */
 #pragma once
 #include <stdbool.h>
 #include <string.h>

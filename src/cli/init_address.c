@@ -23,7 +23,7 @@ bool init_address_decode(const char *url, struct init_address *out)
     return true;
 }
 
-bool init_address_is_same(const struct init_address *a, const struct init_address *b)
+bool is_same_server_address(const struct init_address *a, const struct init_address *b)
 {
     return a->port == b->port && strcmp(a->host, b->host) == 0;
 }

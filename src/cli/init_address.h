@@ -5,16 +5,16 @@
 
 enum { INIT_HOST_MAX = 120, INIT_PORT_MAX = 65535 };
 
-enum init_transport {
-    INIT_LOOPBACK = 1, /* http://127.0.0.1:P: the process itself listens there. */
-    INIT_TUNNEL = 2,   /* http://HOST:P: a gateway listens there, inside a tunnel. */
-    INIT_TLS = 4,      /* https://HOST[:P]: a gateway terminates TLS. */
+enum listen_address_transport {
+    INIT_LOOPBACK = 1, /* http://127.0.0.1:PORT: the process itself listens there. */
+    INIT_TUNNEL = 2,   /* http://HOST:PORT: a gateway listens there, inside a network tunnel. */
+    INIT_TLS = 4,      /* https://HOST[:PORT]: a gateway terminates TLS. */
 };
 
 struct init_address {
-    enum init_transport way;
-    char                host[INIT_HOST_MAX + 1];
-    unsigned            port;
+    enum listen_address_transport way;
+    char                          host[INIT_HOST_MAX + 1];
+    unsigned                      port;
 };
 
 /* Parses the URL, and returns false if it is invalid. It also rejects a URL with a path, a user
@@ -22,4 +22,4 @@ struct init_address {
  * files. */
 bool init_address_decode(const char *url, struct init_address *out);
 /* Returns true if both addresses would reach the same server. */
-bool init_address_is_same(const struct init_address *a, const struct init_address *b);
+bool is_same_server_address(const struct init_address *a, const struct init_address *b);

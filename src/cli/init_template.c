@@ -9,44 +9,47 @@ enum { DEPTH_MAX = 4 };
 
 /* What happens to a template line. If nested @if and @option blocks disagree, the action that is
  * listed last here wins. */
-enum line_action { LINE_ACTION_KEEP, LINE_ACTION_COMMENT, LINE_ACTION_DROP };
+enum template_line_action { LINE_ACTION_KEEP, LINE_ACTION_COMMENT, LINE_ACTION_DROP };
 
-struct blocks {
-    enum line_action own[DEPTH_MAX];
-    size_t           n;
+struct template_block_stack {
+    enum template_line_action actions[DEPTH_MAX];
+    size_t                    depth;
 };
 
-static const json_t *value_named(const json_t *values, struct bytes name)
+static const json_t *get_template_value(const json_t *values, struct bytes name)
 {
     return json_object_getn(values, (const char *)name.p, name.n);
 }
 
 /* Handles an @if, @option, @else or @end line. Returns false for any other line. */
-static bool apply_block_directive(struct blocks *b, struct bytes line, const json_t *values)
+static bool apply_template_directive(struct template_block_stack *b, struct bytes line,
+                                     const json_t *values)
 {
     const bool is_if = bytes_starts(line, BYTES_LIT("@if "));
     if (is_if || bytes_starts(line, BYTES_LIT("@option "))) {
-        const struct bytes     name = bytes_slice(line, bytes_find(line, ' ') + 1, line.n);
-        const enum line_action without = is_if ? LINE_ACTION_DROP : LINE_ACTION_COMMENT;
-        assert(b->n < DEPTH_MAX);
-        b->own[b->n++] = value_named(values, name) == NULL ? without : LINE_ACTION_KEEP;
+        const struct bytes              name = bytes_slice(line, bytes_find(line, ' ') + 1, line.n);
+        const enum template_line_action without = is_if ? LINE_ACTION_DROP : LINE_ACTION_COMMENT;
+        assert(b->depth < DEPTH_MAX);
+        b->actions[b->depth++] =
+            get_template_value(values, name) == NULL ? without : LINE_ACTION_KEEP;
         return true;
     }
     const bool is_else = bytes_eq(line, BYTES_LIT("@else"));
     if (!is_else && !bytes_eq(line, BYTES_LIT("@end"))) return false;
-    assert(b->n > 0);
+    assert(b->depth > 0);
     if (is_else)
-        b->own[b->n - 1] =
-            b->own[b->n - 1] == LINE_ACTION_KEEP ? LINE_ACTION_DROP : LINE_ACTION_KEEP;
-    else b->n--;
+        b->actions[b->depth - 1] =
+            b->actions[b->depth - 1] == LINE_ACTION_KEEP ? LINE_ACTION_DROP : LINE_ACTION_KEEP;
+    else b->depth--;
     return true;
 }
 
-static enum line_action combined_line_action(const struct blocks *b)
+static enum template_line_action effective_template_line_action(
+    const struct template_block_stack *b)
 {
-    enum line_action fate = LINE_ACTION_KEEP;
-    for (size_t i = 0; i < b->n; i++)
-        if (b->own[i] > fate) fate = b->own[i];
+    enum template_line_action fate = LINE_ACTION_KEEP;
+    for (size_t i = 0; i < b->depth; i++)
+        if (b->actions[i] > fate) fate = b->actions[i];
     return fate;
 }
 
@@ -55,7 +58,7 @@ static enum gz_err fill_template_line(struct bytes line, const json_t *values, s
     for (size_t at; (at = bytes_find(line, '@')) < line.n;) {
         const struct bytes rest = bytes_slice(line, at + 1, line.n);
         const size_t       end = bytes_find(rest, '@');
-        const json_t      *value = value_named(values, bytes_slice(rest, 0, end));
+        const json_t      *value = get_template_value(values, bytes_slice(rest, 0, end));
         assert(end < rest.n && (end == 0 || value != NULL));
         TRY(buf_add(out, bytes_slice(line, 0, at)));
         if (end == 0) TRY(buf_add_byte(out, '@'));
@@ -70,16 +73,16 @@ static enum gz_err fill_template_line(struct bytes line, const json_t *values, s
 static enum gz_err fill_template(struct bytes name, const json_t *values, size_t indent,
                                  struct buf *out)
 {
-    static const char use[] = "@use ";
-    struct blocks     blocks = {0};
-    struct bytes      text = {0};
+    static const char           use[] = "@use ";
+    struct template_block_stack blocks = {0};
+    struct bytes                text = {0};
     for (size_t i = 0; i < init_templates_n; i++)
         if (bytes_eq(bytes_str(strchr(init_templates[i].name, '/') + 1), name))
             text = init_templates[i].content;
     assert(text.n > 0);
     for (struct bytes line; bytes_take_line(&text, &line);) {
-        if (apply_block_directive(&blocks, line, values)) continue;
-        const enum line_action fate = combined_line_action(&blocks);
+        if (apply_template_directive(&blocks, line, values)) continue;
+        const enum template_line_action fate = effective_template_line_action(&blocks);
         if (fate == LINE_ACTION_DROP) continue;
         if (fate == LINE_ACTION_COMMENT) TRY(buf_add_str(out, "#"));
         size_t blanks = 0;
@@ -101,9 +104,9 @@ enum gz_err init_template_fill(const char *name, const json_t *values, struct bu
     return fill_template(bytes_str(name), values, 0, out);
 }
 
-/* --- Configuration files ---------------------------------------------------------------------- */
+/* --- Generating configuration files from templates -------------------------------------------- */
 
-json_t *init_template_quote(json_t *value)
+json_t *quote_value_for_yaml(json_t *value)
 {
     char   *text = json_dumps(value, JSON_ENCODE_ANY);
     json_t *quoted = json_string(text);
@@ -114,7 +117,7 @@ json_t *init_template_quote(json_t *value)
 
 /* Returns true if the YAML line holds the setting `row`: "name: …", or "#name: …" if disabled.
  * Ordinary comments have a space after the # and do not match. */
-static bool is_line_of(struct bytes line, const struct config_row *row)
+static bool is_line_for_setting(struct bytes line, const struct config_row *row)
 {
     if (bytes_starts(line, BYTES_LIT("#"))) line = bytes_slice(line, 1, line.n);
     const size_t colon = bytes_find(line, ':');
@@ -124,7 +127,7 @@ static bool is_line_of(struct bytes line, const struct config_row *row)
 static bool has_setting_line(struct bytes text, const struct config_row *row)
 {
     for (struct bytes line; bytes_take_line(&text, &line);)
-        if (is_line_of(line, row)) return true;
+        if (is_line_for_setting(line, row)) return true;
     return false;
 }
 
@@ -140,7 +143,7 @@ static const char *setting_default_text(const struct config_row *row)
     return row->preset == NULL || row->preset[0] == 0 ? "\"\"" : row->preset;
 }
 
-static enum gz_err add_unset_setting(const struct config_row *row, struct buf *out)
+static enum gz_err append_commented_default_setting(const struct config_row *row, struct buf *out)
 {
     TRY(add_setting_help_comment(row, out));
     for (size_t i = 0; i < row->fields_n; i++)
@@ -148,19 +151,20 @@ static enum gz_err add_unset_setting(const struct config_row *row, struct buf *o
     return buf_addf(out, "#%s: %s\n", row->name, setting_default_text(row));
 }
 
-enum gz_err init_template_config(const char *name, const json_t *values,
-                                 const struct config_row *rows, size_t rows_n, struct buf *out)
+enum gz_err render_config_template(const char *name, const json_t *values,
+                                   const struct config_row *rows, size_t rows_n, struct buf *out)
 {
     DEFER(buf_fini) struct buf filled = {0};
     TRY(init_template_fill(name, values, &filled));
     for (struct bytes rest = buf_bytes(&filled), line; bytes_take_line(&rest, &line);) {
         for (size_t i = 0; i < rows_n; i++)
-            if (is_line_of(line, &rows[i])) TRY(add_setting_help_comment(&rows[i], out));
+            if (is_line_for_setting(line, &rows[i])) TRY(add_setting_help_comment(&rows[i], out));
         TRY(buf_add(out, line));
         TRY(buf_add_byte(out, '\n'));
     }
     TRY(buf_add_str(out, "\n# ==== 其余各项，所列为默认值；如需修改，请去掉行首的 # ====\n"));
     for (size_t i = 0; i < rows_n; i++)
-        if (!has_setting_line(buf_bytes(&filled), &rows[i])) TRY(add_unset_setting(&rows[i], out));
+        if (!has_setting_line(buf_bytes(&filled), &rows[i]))
+            TRY(append_commented_default_setting(&rows[i], out));
     return GZ_OK;
 }

@@ -20,8 +20,8 @@ extern const size_t               init_templates_n;
 enum gz_err init_template_fill(const char *name, const json_t *values, struct buf *out);
 /* Fills in a configuration template, and puts each setting's help text above it, even if the
  * setting is commented out. Then appends all other settings as comments with their defaults. */
-enum gz_err init_template_config(const char *name, const json_t *values,
-                                 const struct config_row *rows, size_t rows_n, struct buf *out);
+enum gz_err render_config_template(const char *name, const json_t *values,
+                                   const struct config_row *rows, size_t rows_n, struct buf *out);
 /* Quotes a value for YAML by encoding it as JSON, which is always valid YAML. Takes over the
  * reference to `value`. */
-json_t     *init_template_quote(json_t *value);
+json_t     *quote_value_for_yaml(json_t *value);

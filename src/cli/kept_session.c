@@ -6,12 +6,12 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "api/page_session.h"
+#include "api/login_session.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/file.h"
 
-static enum gz_err kept_session_path(char path[PATH_MAX])
+static enum gz_err get_session_file_path(char path[PATH_MAX])
 {
     const char *given = getenv("GUZHENG_SESSION"), *home = getenv("HOME");
     if (given != NULL) return snprintf(path, PATH_MAX, "%s", given) < PATH_MAX ? GZ_OK : GZ_LIMIT;
@@ -22,22 +22,22 @@ void kept_session_read(struct buf *token)
 {
     char    path[PATH_MAX];
     uint8_t secret[PAGE_SECRET_SIZE];
-    if (kept_session_path(path) != GZ_OK || file_read(path, PAGE_COOKIE_SIZE, token) != GZ_OK ||
+    if (get_session_file_path(path) != GZ_OK || file_read(path, PAGE_COOKIE_SIZE, token) != GZ_OK ||
         text_from_hex(buf_bytes(token), secret, sizeof secret) != GZ_OK)
         token->n = 0;
 }
 
-bool kept_session_exists(void)
+bool saved_session_token_exists(void)
 {
     DEFER(wiped_buf_fini) struct buf token = {0};
     kept_session_read(&token);
     return token.n > 0;
 }
 
-enum gz_err kept_session_write(struct bytes token)
+enum gz_err save_session_token(struct bytes token)
 {
     char path[PATH_MAX];
-    TRY(kept_session_path(path));
+    TRY(get_session_file_path(path));
     if (token.n > 0) return file_replace(path, token, 0600);
     return unlink(path) == 0 || errno == ENOENT ? GZ_OK : GZ_IO;
 }

@@ -3,8 +3,8 @@
 #pragma once
 #include "base/buf.h"
 
-bool        kept_session_exists(void);
+bool        saved_session_token_exists(void);
 /* Reads the saved session token. Leaves `token` empty if none is saved. */
 void        kept_session_read(struct buf *token);
 /* Saves the session token to its file. An empty token removes the file. */
-enum gz_err kept_session_write(struct bytes token);
+enum gz_err save_session_token(struct bytes token);

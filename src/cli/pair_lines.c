@@ -2,7 +2,7 @@
 
 #include <stdio.h>
 
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 
 void pair_lines_print(const json_t *report, const char *padding)
 {

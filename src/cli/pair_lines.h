@@ -1,9 +1,11 @@
-/* Prints the report of an active/standby pair (app/operation/pair_report.h) for people. */
+/* Prints the status of an active/standby pair of machines (app/operation/pair_report.h) as readable
+ * text. */
 #pragma once
 #include <jansson.h>
 #include <stdbool.h>
 
-/* Prints both machines and the last takeover. `padding` widens the first column. */
+/* Prints the status of the active and the standby machine, and the last failover. `padding` widens
+ * the first column. */
 void pair_lines_print(const json_t *report, const char *padding);
-/* Prints whether the standby is ready, and returns that. */
+/* Prints whether the standby machine is ready to take over, and returns true if it is. */
 bool pair_lines_print_verdict(const json_t *report);

@@ -24,13 +24,13 @@ static bool set_terminal_echo(bool is_shown)
     return tcsetattr(STDIN_FILENO, TCSAFLUSH, &t) == 0;
 }
 
-static enum gz_err read_input_line(const char *what, bool is_secret, struct buf *out,
+static enum gz_err read_input_line(const char *prompt, bool is_secret, struct buf *out,
                                    struct buf *why)
 {
     char       line[LINE_SIZE];
     const bool is_terminal = isatty(STDIN_FILENO) == 1;
     if (is_terminal) {
-        fprintf(stderr, "%s%s：", what, is_secret ? " (不显示)" : "");
+        fprintf(stderr, "%s%s：", prompt, is_secret ? " (不显示)" : "");
         (void)set_terminal_echo(!is_secret);
     }
     const char *got = fgets(line, sizeof line, stdin);
@@ -39,21 +39,21 @@ static enum gz_err read_input_line(const char *what, bool is_secret, struct buf 
         fputc('\n', stderr);
     }
     if (got == NULL || line[strcspn(line, "\r\n")] == 0 || line[0] == '\n' || line[0] == '\r')
-        return refuse_all(why, GZ_MISSING, "未提供", what, "：请从标准输入给出，一行\n");
+        return refuse_all(why, GZ_MISSING, "未提供", prompt, "：请从标准输入给出，一行\n");
     line[strcspn(line, "\r\n")] = 0;
     const enum gz_err e = buf_add_str(out, line);
     explicit_bzero(line, sizeof line);
     return e;
 }
 
-enum gz_err secret_input_read(const char *what, struct buf *out, struct buf *why)
+enum gz_err secret_input_read(const char *prompt, struct buf *out, struct buf *why)
 {
-    return read_input_line(what, true, out, why);
+    return read_input_line(prompt, true, out, why);
 }
 
-enum gz_err shown_input_read(const char *what, struct buf *out, struct buf *why)
+enum gz_err shown_input_read(const char *prompt, struct buf *out, struct buf *why)
 {
-    return read_input_line(what, false, out, why);
+    return read_input_line(prompt, false, out, why);
 }
 
 enum gz_err password_input_read(struct buf *password, struct buf *why)

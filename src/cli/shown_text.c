@@ -4,7 +4,7 @@
 
 #include "base/text.h"
 
-static enum gz_err escape_text(struct bytes text, struct buf *out)
+static enum gz_err escape_control_characters(struct bytes text, struct buf *out)
 {
     for (size_t at = 0, valid = 0; at < text.n;) {
         const size_t from = at;
@@ -20,16 +20,16 @@ static enum gz_err escape_text(struct bytes text, struct buf *out)
     return GZ_OK;
 }
 
-bool shown_text_is_plain(const char *text)
+bool is_terminal_safe_text(const char *text)
 {
     DEFER(buf_fini) struct buf shown = {0};
-    return escape_text(bytes_str(text), &shown) == GZ_OK && shown.n == strlen(text);
+    return escape_control_characters(bytes_str(text), &shown) == GZ_OK && shown.n == strlen(text);
 }
 
-void shown_text_print(const char *text)
+void print_terminal_safe_text(const char *text)
 {
     DEFER(buf_fini) struct buf shown = {0};
-    if (escape_text(bytes_str(text), &shown) == GZ_OK && shown.n > 0)
+    if (escape_control_characters(bytes_str(text), &shown) == GZ_OK && shown.n > 0)
         (void)fwrite(shown.p, 1, shown.n, stdout);
 }
 
@@ -42,7 +42,7 @@ enum gz_err shown_text_escape_all(json_t *value)
     json_object_foreach(value, name, inner) TRY(shown_text_escape_all(inner));
     json_array_foreach(value, i, inner) TRY(shown_text_escape_all(inner));
     if (json_string_length(value) == 0) return GZ_OK;
-    TRY(escape_text(bytes_str(json_string_value(value)), &shown));
+    TRY(escape_control_characters(bytes_str(json_string_value(value)), &shown));
     if (shown.n == json_string_length(value)) return GZ_OK;
     return json_string_setn(value, (const char *)shown.p, shown.n) == 0 ? GZ_OK : GZ_MEMORY;
 }

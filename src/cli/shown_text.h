@@ -6,8 +6,8 @@
 #include "base/buf.h"
 
 /* Returns true if the text is valid UTF-8 without control or invisible characters. */
-bool        shown_text_is_plain(const char *text);
+bool        is_terminal_safe_text(const char *text);
 /* Prints the text to standard output. Bytes that are not UTF-8 become \xNN. */
-void        shown_text_print(const char *text);
+void        print_terminal_safe_text(const char *text);
 /* Escapes every string inside the JSON value, in place. */
 enum gz_err shown_text_escape_all(json_t *value);

@@ -35,27 +35,27 @@ int64_t alarm_escalation_delay_s(enum alarm_level level)
     return waits[level];
 }
 
-unsigned alarm_roles_to_notify(const struct alarm_escalation_state *w, unsigned reached,
+unsigned alarm_roles_to_notify(const struct alarm_escalation_state *w, unsigned reachable_roles,
                                int64_t now_s)
 {
-    const int64_t waited_s = w->is_noted || now_s < w->since_s ? 0 : now_s - w->since_s;
+    const int64_t waited_s = w->is_acknowledged || now_s < w->since_s ? 0 : now_s - w->since_s;
     int64_t       more = waited_s / alarm_escalation_delay_s(w->level);
     unsigned      roles = 0;
     for (enum role r = first_role_to_notify(w); r != ROLE_NOBODY && more >= 0;
          r = next_escalation_role(w, r)) {
-        if ((reached & 1U << r) == 0) continue;
+        if ((reachable_roles & 1U << r) == 0) continue;
         roles |= 1U << r;
         more--;
     }
-    return roles != 0 ? roles : reached;
+    return roles != 0 ? roles : reachable_roles;
 }
 
-bool alarm_is_message_due(const struct alarm_recipient *r, unsigned to_tell, int64_t now_s,
-                          int first_minute)
+bool alarm_is_message_due(const struct alarm_recipient *r, unsigned roles_to_notify, int64_t now_s,
+                          int daily_reminder_minute)
 {
     const int64_t midnight_s = beijing_midnight(date_in_beijing((struct time){now_s, 0})).s;
-    const bool    is_of_today = r->told_s >= midnight_s && r->told_s < midnight_s + DAY_S;
-    if ((r->roles & to_tell) == 0) return false;
-    if ((r->roles & to_tell & ~r->told_roles) != 0) return true;
-    return !is_of_today && now_s >= midnight_s + (int64_t)first_minute * MINUTE_S;
+    const bool    is_of_today = r->notified_s >= midnight_s && r->notified_s < midnight_s + DAY_S;
+    if ((r->roles & roles_to_notify) == 0) return false;
+    if ((r->roles & roles_to_notify & ~r->notified_roles) != 0) return true;
+    return !is_of_today && now_s >= midnight_s + (int64_t)daily_reminder_minute * MINUTE_S;
 }

@@ -1,8 +1,8 @@
 /* Decides who gets a message about an alarm, and when (docs/ops/monitoring.md). Times are Unix
  * seconds, with 0 for never, and days are Beijing days. A set of roles is a bit mask. Pure. */
 #pragma once
-#include "compliance/alarm_code.h"
-#include "compliance/role.h"
+#include "compliance/alarm_codes_and_levels.h"
+#include "compliance/user_roles.h"
 
 #define ALARM_ALL_ROLES (~0U)
 
@@ -16,26 +16,28 @@ struct alarm_escalation_state {
     enum alarm_code  code;
     enum alarm_level level;
     int64_t          since_s; /* when the alarm rose to this level */
-    bool             is_noted;
+    bool             is_acknowledged;
     bool             is_at_court;
 };
-/* Returns the roles to notify now: the alarm's first role, and one more after each wait without an
- * acknowledgement. A bank escalates from officer to reviewer to chief, or from operator to chief.
- * The court platform has no chief. It escalates from operator to security administrator to
- * supervisor, and begins with the second for an alarm that is not the operator's.
- * Roles outside `reached`, the roles that can get messages, are skipped at once. If no role is
- * left, all of `reached` are notified. */
-unsigned alarm_roles_to_notify(const struct alarm_escalation_state *w, unsigned reached,
+/* Returns the roles to notify of an alarm now. It starts with one role, and adds the next after
+ * each escalation delay without an acknowledgement.
+ * - At a bank: officer, reviewer, manager (chief); or operator, manager.
+ * - At the court platform: operator, security administrator, supervisor. An alarm that is not meant
+ * for the operator starts with the security administrator.
+ * Roles that cannot get messages (not in `reachable_roles`) are skipped at once. If no role is
+ * left, all of `reachable_roles` are notified. */
+unsigned alarm_roles_to_notify(const struct alarm_escalation_state *w, unsigned reachable_roles,
                                int64_t now_s);
 
-/* A recipient, and the last message it got since the alarm rose. A mailbox has its owner's role,
- * and the group chat has all roles. */
+/* A recipient of alarm messages, and when it was last notified since the alarm's level rose. An
+ * e-mail address has its owner's role; the group chat has all roles. */
 struct alarm_recipient {
     unsigned roles;
-    int64_t  told_s;
-    unsigned told_roles; /* A bit mask of the roles in which the recipient was last notified. */
+    int64_t  notified_s;
+    unsigned notified_roles; /* A bit mask of the roles in which the recipient was last notified. */
 };
-/* Whether the recipient is due a message. A recipient is notified once, again when the alarm
- * escalates to another of its roles, and on each later day from minute `first_minute` on. */
-bool alarm_is_message_due(const struct alarm_recipient *r, unsigned to_tell, int64_t now_s,
-                          int first_minute);
+/* Returns whether the recipient must get a message about the alarm now. A recipient is notified at
+ * first, and again when the alarm escalates to another of its roles. A daily reminder follows,
+ * `daily_reminder_minute` minutes after midnight. */
+bool alarm_is_message_due(const struct alarm_recipient *r, unsigned roles_to_notify, int64_t now_s,
+                          int daily_reminder_minute);

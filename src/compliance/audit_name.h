@@ -1,6 +1,6 @@
 /* Gives each action in the audit log a Chinese display name, from audit_names_*.tbl. A log line
- * stores only its route, event and detail, and is named when it is read, so old lines have names
- * too. Pure. */
+ * stores only the request's route, event and matched condition. Its name is looked up on reading,
+ * so old lines have names too. Pure. */
 #pragma once
 #include "base/bytes.h"
 
@@ -22,39 +22,40 @@
     X(ACCOUNT, "账号")                                                                             \
     X(OPERATION, "运维与审计")
 #define AUDIT_GROUP_ENUM(name, label) AUDIT_GROUP_##name,
-enum audit_group { AUDIT_GROUPS(AUDIT_GROUP_ENUM) AUDIT_GROUPS_N };
-const char *audit_group_label(enum audit_group group);
+enum audit_action_category { AUDIT_GROUPS(AUDIT_GROUP_ENUM) AUDIT_GROUPS_N };
+const char *audit_action_category_label(enum audit_action_category group);
 
-/* A key says which requests are this act. The most specific key wins:
- *
- *   "POST /api/x"                    a route, as in api/route_table.c
- *   "POST /api/x:drop"               the body's `act` is "drop"
- *   "POST /api/x:add#what=waiver"    a detail: the body's `what` is "waiver"
- *   "GET /api/x/{name}#{name}=a*"    a detail: the path's {name} begins with "a"
- *   "POST /api/x#?act=grant"         a detail: the query's `act` is "grant"
- *   "hold.add"                       a line without a route, by its permission
- *
- * In a detail, true counts as "true", and false or an absent member as the empty text. Lines store
- * the detail of their key, so never change a released one. A key with a detail needs one without,
- * which names the lines of earlier releases. */
-struct audit_name {
-    enum audit_group   group;
-    const char        *label;
+/* The display name of an action in the audit log. Each key is a pattern for the requests that get
+ * this name, and the most specific key wins:
+ * - "POST /api/x" matches a route, as in api/route_table.c;
+ * - "POST /api/x:drop" also needs the body's `act` to be "drop";
+ * - "POST /api/x:add#what=waiver" also needs the body's `what` to be "waiver";
+ * - "GET /api/x/{name}#{name}=a*" needs the path's {name} to begin with "a";
+ * - "POST /api/x#?act=grant" needs the query's `act` to be "grant";
+ * - "hold.add" matches a log line that has no route, by its permission.
+ * The condition after '#' is called a detail. In it, true counts as "true", and false or an absent
+ * member as the empty text. Log lines store the detail, so never change a released one. A key with
+ * a detail also needs a key without it, to name the log lines of earlier releases. */
+struct audit_action_display_name {
+    enum audit_action_category group;
+    const char                *label;
     const char *const *keys; /* The patterns of the requests with this name; ends with NULL. */
 };
-extern const struct audit_name audit_names[];
-extern const size_t            audit_names_n;
+extern const struct audit_action_display_name audit_names[];
+extern const size_t                           audit_names_n;
 
 /* The fields of an audit log line that identify the logged action. No field is NULL. */
-struct audit_action {
+struct logged_action_key {
     const char *route, *event, *detail;
 };
 /* Returns the display name of a logged action, or NULL if no pattern in the table matches. */
-const struct audit_name *audit_name_of(struct audit_action act);
+const struct audit_action_display_name *audit_action_find_display_name(
+    struct logged_action_key act);
 
-/* Returns the first detail in the table of action names that matches the request, or "". A detail
- * is a condition such as "what=waiver". The result is static, so nothing that a user has typed
- * reaches the log this way. value_of returns the request's value for a condition's left side, such
- * as "what" or "{name}". A value whose `p` is NULL matches no condition. */
-const char *audit_detail_of(const char *route, const char                                  *event,
-                            struct bytes (*value_of)(void *ctx, struct bytes source), void *ctx);
+/* Returns the first condition from the table of audit action names that the request meets, such as
+ * "what=waiver", or "". The result is a static string, so no user input reaches the audit log
+ * through it. value_of returns the request's value for a condition's left side, such as "what" or
+ * "{name}". A value whose `p` is NULL meets no condition. */
+const char *audit_find_matching_condition(const char *route, const char *event,
+                                          struct bytes (*value_of)(void *ctx, struct bytes source),
+                                          void *ctx);

@@ -1,52 +1,54 @@
 #include "compliance/procedure.h"
 
-#include "litigation/working_day.h"
+#include "litigation/working_day_calendar.h"
 
 const struct procedure_state_machine *const procedure_machines[PROCEDURE_KINDS] = {
     &grievance_machine, &compensation_machine, &incident_machine, &exit_machine};
 
-bool account_names_have(const struct account_names *names, struct bytes name)
+bool account_names_contain(const struct account_names *names, struct bytes name)
 {
     for (size_t i = 0; i < names->n; i++)
         if (bytes_eq(names->of[i], name)) return true;
     return false;
 }
 
-void procedure_add_effect(struct procedure_effects *acts, enum procedure_effect_kind verb,
+void procedure_add_effect(struct procedure_effects *effects, enum procedure_effect_kind verb,
                           const char *object)
 {
-    assert(acts->n < PROCEDURE_ACTS_MAX);
-    acts->of[acts->n++] = (struct procedure_effect){verb, object};
+    assert(effects->n < PROCEDURE_ACTS_MAX);
+    effects->of[effects->n++] = (struct procedure_effect){verb, object};
 }
 
-enum step_refusal procedure_check(const struct procedure *p, const struct procedure_event *e)
+enum event_refusal procedure_check_event(const struct procedure *p, const struct procedure_event *e)
 {
     const struct procedure_state_machine *m = procedure_machines[p->kind];
-    const enum step_refusal               refusal =
-        step_check_time_state_role(&m->rows[e->kind], p->state, p->last, &e->by);
+    const enum event_refusal              refusal = event_check_time_state_and_role(
+                     &m->event_rules[e->kind], p->state, p->last_event_at, &e->by);
     if (refusal != STEP_ACCEPTED) return refusal;
-    if (account_names_have(&p->against, e->by.account)) return STEP_INTERESTED;
-    return p->against.n + e->against.n > PROCEDURE_AGAINST_MAX ? STEP_LIMIT : m->check(p, e);
+    if (account_names_contain(&p->accused_accounts, e->by.account)) return STEP_INTERESTED;
+    return p->accused_accounts.n + e->accused_accounts.n > PROCEDURE_AGAINST_MAX ? STEP_LIMIT
+                                                                                 : m->check(p, e);
 }
 
-struct procedure_effects procedure_apply(struct procedure *p, const struct procedure_event *e)
+struct procedure_effects procedure_apply_event(struct procedure *p, const struct procedure_event *e)
 {
     struct procedure_effects acts = {0};
-    for (size_t i = 0; i < e->against.n && p->against.n < PROCEDURE_AGAINST_MAX; i++)
-        if (!account_names_have(&p->against, e->against.of[i]))
-            p->against.of[p->against.n++] = e->against.of[i];
+    for (size_t i = 0; i < e->accused_accounts.n && p->accused_accounts.n < PROCEDURE_AGAINST_MAX;
+         i++)
+        if (!account_names_contain(&p->accused_accounts, e->accused_accounts.of[i]))
+            p->accused_accounts.of[p->accused_accounts.n++] = e->accused_accounts.of[i];
     procedure_machines[p->kind]->apply(p, e, &acts);
-    p->last = e->by.at;
+    p->last_event_at = e->by.at;
     for (size_t i = 0; i < acts.n; i++) {
-        if (acts.of[i].verb == THEN_STOP) p->stopped_s = e->by.at.s;
-        if (acts.of[i].verb == THEN_RESUME) p->stopped_s = 0;
+        if (acts.of[i].verb == THEN_STOP) p->suspended_s = e->by.at.s;
+        if (acts.of[i].verb == THEN_RESUME) p->suspended_s = 0;
     }
     return acts;
 }
 
 int64_t procedure_next_deadline_day(const struct procedure *p)
 {
-    return procedure_machines[p->kind]->due(p);
+    return procedure_machines[p->kind]->next_deadline_day(p);
 }
 
 int64_t procedure_day_of(int64_t unix_s)
@@ -62,5 +64,5 @@ int64_t procedure_working_days_after(int64_t day, int n)
 
 struct date grievance_keep_until(int64_t closed_s)
 {
-    return period_months_later(date_of_days(procedure_day_of(closed_s)), GRIEVANCE_KEPT_MONTHS);
+    return date_plus_months(date_of_days(procedure_day_of(closed_s)), GRIEVANCE_KEPT_MONTHS);
 }

@@ -5,23 +5,23 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "consortium/engine_stall.h"
+#include "consortium/consensus_stall_detector.h"
 #include "host/alarm.h"
 #include "host/host.h"
 #include "host/http_client.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 #include "host/worker.h"
 
 enum { URL_SIZE = 512 };
 
 struct engine_watch {
-    struct engine_watch_options o;
-    struct http_client         *http;
-    struct worker              *worker;
-    struct engine_stall         state; /* Used only by the worker thread. */
-    _Atomic bool                is_still;
-    _Atomic bool                is_ending;
+    struct engine_watch_options  o;
+    struct http_client          *http;
+    struct worker               *worker;
+    struct engine_stall_detector state; /* Used only by the worker thread. */
+    _Atomic bool                 is_still;
+    _Atomic bool                 is_ending;
 };
 
 /* Asks a member's node for the height of its last block. Returns 0 if there is no usable answer. */
@@ -40,8 +40,8 @@ static uint64_t fetch_node_block_height(struct engine_watch *w, struct bytes nod
     return height < 0 ? 0 : (uint64_t)height;
 }
 
-static void count_members_ahead(struct engine_watch *w, uint64_t height,
-                                struct engine_stall_observation *v)
+static void count_members_with_higher_block(struct engine_watch *w, uint64_t height,
+                                            struct engine_stall_observation *v)
 {
     const struct policy *p = policies_term(w->o.policies, policies_count(w->o.policies) - 1).policy;
     v->members = policy_count_witnesses(p);
@@ -49,23 +49,25 @@ static void count_members_ahead(struct engine_watch *w, uint64_t height,
         struct bytes      url;
         const struct key *k = policy_witness(p, i, &url);
         if (memcmp(k->id, w->o.self->id, KEY_ID_SIZE) != 0)
-            v->ahead += fetch_node_block_height(w, url) > height;
+            v->members_ahead += fetch_node_block_height(w, url) > height;
     }
 }
 
-static int64_t poll_engine(void *ctx)
+static int64_t restart_engine_if_stalled(void *ctx)
 {
     struct engine_watch    *w = ctx;
     struct abci_server_work work;
     struct block_head       head;
     abci_server_look(w->o.server, &work);
     block_log_head(w->o.log, &head);
-    struct engine_stall_observation v = {
-        .steps = work.steps, .is_at_work = work.is_at_work, .is_connected = work.connections > 0};
-    if (!v.is_at_work && v.steps == w->state.steps) count_members_ahead(w, head.state.height, &v);
+    struct engine_stall_observation v = {.progress_count = work.steps,
+                                         .is_executing = work.is_at_work,
+                                         .is_connected = work.connections > 0};
+    if (!v.is_executing && v.progress_count == w->state.progress_count)
+        count_members_with_higher_block(w, head.state.height, &v);
     v.now_ms = clock_monotonic_ms();
     const bool ends = engine_stall_should_restart(&w->state, &v);
-    w->is_still = w->state.is_still;
+    w->is_still = w->state.is_stalled;
     if (!ends) return ENGINE_WATCH_EVERY_MS;
     alarm_raise(ALARM_ENGINE_STALLED, "", "engine",
                 "it stands still at height=%llu while other members go on: it has to start again",
@@ -80,7 +82,7 @@ enum gz_err engine_watch_open(const struct engine_watch_options *o, struct engin
     if (w == NULL) return GZ_MEMORY;
     w->o = *o;
     TRY(http_client_new(&w->http));
-    TRY(worker_start(poll_engine, w, &w->worker));
+    TRY(worker_start(restart_engine_if_stalled, w, &w->worker));
     *out = w;
     w = NULL;
     return GZ_OK;

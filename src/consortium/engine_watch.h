@@ -1,7 +1,7 @@
 /* Detects that this node's consensus engine (CometBFT) has stalled while other members report
- * higher blocks (engine_stall.h). The watcher then raises an alarm and closes the ABCI connection,
- * which makes the engine exit, so that its supervisor restarts it. The watcher runs in its own
- * thread. All functions except open and close are thread-safe. */
+ * higher blocks (consensus_stall_detector.h). The watcher then raises an alarm and closes the ABCI
+ * connection, which makes the engine exit, so that its supervisor restarts it. The watcher runs in
+ * its own thread. All functions except open and close are thread-safe. */
 #pragma once
 #include "consortium/abci_server.h"
 #include "consortium/block_log.h"
@@ -16,7 +16,8 @@ enum {
 struct engine_watch_options { /* Everything that the options point to must outlive the watcher. */
     /* The chain's trust policies. The newest one lists the other members' nodes. */
     struct policies    *policies;
-    const struct key   *self; /* This node's witness key. */
+    /* This node's own signing key, which identifies it among the chain's members. */
+    const struct key   *self;
     struct block_log   *log;
     struct abci_server *server;
 };

@@ -32,7 +32,7 @@ consortium_lib = static_library('consortium',
     'outside_witnesses.c',
     'size_queue.c',
     'snapshots.c',
-    'engine_stall.c',
+    'consensus_stall_detector.c',
     'submission_sharing.c',
   ),
   include_directories: inc, dependencies: consortium_deps)

@@ -1,54 +1,57 @@
 #include "document/certificate_facts.h"
 
 #include "base/beijing.h"
-#include "base/date_text.h"
+#include "base/chinese_date.h"
 #include "base/money.h"
 #include "core/json.h"
 #include "document/paper_head.h"
 
 enum field_print_format { PART_TEXT, PART_YUAN, PART_DAY, PART_FILE_NAME };
-/* A disclosed field to print, with the text that goes before and after its value. */
-struct printed_fact_field {
-    const char             *field, *before, *after;
-    enum field_print_format form;
+/* A certificate field to print in the summary, with the text that goes before and after its
+ * value. */
+struct certificate_summary_field {
+    const char             *field, *prefix, *suffix;
+    enum field_print_format format;
 };
-static const struct printed_fact_field document_parts[] = {
+static const struct certificate_summary_field document_parts[] = {
     {"file/1", "", "", PART_FILE_NAME},
     {"contract_no", "合同编号 ", "", PART_TEXT},
     {"note_no", "借据编号 ", "", PART_TEXT},
     {NULL, NULL, NULL, PART_TEXT}};
-/* The signature in a contract file is often the bank's own seal, so the borrower and the file's
- * signer are listed separately. */
-static const struct printed_fact_field signer_parts[] = {
+/* The fields printed about who signed a contract. The borrower and the file's signer are listed
+ * separately, because the file's electronic signature is often the bank's own seal. */
+static const struct certificate_summary_field signer_parts[] = {
     {"borrower.name", "记录写明借款人是 ", "", PART_TEXT},
     {"method", "签署方式是", "", PART_TEXT},
     {"signature.signer", "文件中的电子签名出自 ", "", PART_TEXT},
     {"signature.result", "核验电子签名：", "", PART_TEXT},
     {NULL, NULL, NULL, PART_TEXT}};
-static const struct printed_fact_field loan_parts[] = {{"amount", "", " 元", PART_YUAN},
-                                                       {"rate", "年利率 ", "%", PART_TEXT},
-                                                       {"term.end", "", "到期", PART_DAY},
-                                                       {NULL, NULL, NULL, PART_TEXT}};
-static const struct printed_fact_field repayment_parts[] = {
+static const struct certificate_summary_field loan_parts[] = {{"amount", "", " 元", PART_YUAN},
+                                                              {"rate", "年利率 ", "%", PART_TEXT},
+                                                              {"term.end", "", "到期", PART_DAY},
+                                                              {NULL, NULL, NULL, PART_TEXT}};
+static const struct certificate_summary_field repayment_parts[] = {
     {"reverses", "冲正流水号 ", " 的还款", PART_TEXT}, {"principal", "本金 ", " 元", PART_YUAN},
     {"interest", "利息 ", " 元", PART_YUAN},           {"penalty", "罚息 ", " 元", PART_YUAN},
     {"compound", "复利 ", " 元", PART_YUAN},           {"channel", "渠道是", "", PART_TEXT},
     {"party.name", "还款人是 ", "", PART_TEXT},        {NULL, NULL, NULL, PART_TEXT}};
-static const struct printed_fact_field rate_parts[] = {{"from", "自", "起", PART_DAY},
-                                                       {"rate", "年利率 ", "%", PART_TEXT},
-                                                       {NULL, NULL, NULL, PART_TEXT}};
-static const struct printed_fact_field status_parts[] = {{"status", "", "", PART_TEXT},
-                                                         {"party.name", "当事人是 ", "", PART_TEXT},
-                                                         {NULL, NULL, NULL, PART_TEXT}};
+static const struct certificate_summary_field rate_parts[] = {{"from", "自", "起", PART_DAY},
+                                                              {"rate", "年利率 ", "%", PART_TEXT},
+                                                              {NULL, NULL, NULL, PART_TEXT}};
+static const struct certificate_summary_field status_parts[] = {
+    {"status", "", "", PART_TEXT},
+    {"party.name", "当事人是 ", "", PART_TEXT},
+    {NULL, NULL, NULL, PART_TEXT}};
 static const struct {
-    const char                      *kind, *label;
-    const struct printed_fact_field *parts;
+    const char                             *kind, *label;
+    const struct certificate_summary_field *parts;
 } kind_facts[] = {
     {"loan.contract", "签署人", signer_parts}, {"loan.contract", "借款", loan_parts},
     {"loan.drawdown", "借款", loan_parts},     {"loan.repayment", "还款", repayment_parts},
     {"loan.rate", "利率", rate_parts},         {"loan.status", "状态", status_parts}};
 
-static enum gz_err add_file_name(struct fonts *fonts, const struct disclosure *d, struct buf *out)
+static enum gz_err add_disclosed_file_name(struct fonts *fonts, const struct disclosure *d,
+                                           struct buf *out)
 {
     DEFER(buf_fini) struct buf name = {0};
     struct disclosed_file      file;
@@ -65,7 +68,7 @@ static enum gz_err add_formatted_field_value(struct fonts *fonts, const struct d
     DEFER(buf_fini) struct buf text = {0};
     struct money               amount;
     struct date                day;
-    if (form == PART_FILE_NAME) return add_file_name(fonts, d, out);
+    if (form == PART_FILE_NAME) return add_disclosed_file_name(fonts, d, out);
     TRY(page_add_value(fonts, d->value, &text));
     if (form == PART_YUAN && money_decode(buf_bytes(&text), &amount) == GZ_OK)
         return money_add_grouped(amount, out);
@@ -75,20 +78,21 @@ static enum gz_err add_formatted_field_value(struct fonts *fonts, const struct d
 }
 
 static enum gz_err add_disclosed_fields_text(struct fonts *fonts, const struct verify_report *r,
-                                             const struct printed_fact_field *parts,
-                                             struct buf                      *out)
+                                             const struct certificate_summary_field *parts,
+                                             struct buf                             *out)
 {
-    for (const struct printed_fact_field *p = parts; p->field != NULL; p++)
+    for (const struct certificate_summary_field *p = parts; p->field != NULL; p++)
         for (size_t i = 0; i < r->disclosures_n; i++) {
             if (!bytes_eq(r->disclosures[i].name, bytes_str(p->field))) continue;
-            TRY(buf_add_all(out, out->n > 0 ? "，" : "", p->before));
-            TRY(add_formatted_field_value(fonts, &r->disclosures[i], p->form, out));
-            TRY(buf_add_str(out, p->after));
+            TRY(buf_add_all(out, out->n > 0 ? "，" : "", p->prefix));
+            TRY(add_formatted_field_value(fonts, &r->disclosures[i], p->format, out));
+            TRY(buf_add_str(out, p->suffix));
         }
     return GZ_OK;
 }
 
-static enum gz_err write_fact(struct writing *w, const char *label, const struct buf *text)
+static enum gz_err write_certificate_fact_row(struct writing *w, const char *label,
+                                              const struct buf *text)
 {
     return write_value(w, label, text->n > 0 ? buf_bytes(text) : BYTES_LIT("证书未披露"),
                        PAGE_BODY);
@@ -104,8 +108,9 @@ static enum gz_err add_beijing_date_and_time(struct date day, struct time t, str
     return buf_addf(out, " %.5s", time_encode(t, BEIJING_MINUTES, text) + DATE_TEXT_SIZE);
 }
 
-/* Writes the event time and the recording time, with a warning if the recording was late. A timely
- * recording gets no reassurance, because no original file has been compared at this point. */
+/* Writes when the event happened and when it was recorded as evidence, with a warning if the
+ * recording was late. A timely recording gets no such remark, because the original document has not
+ * been compared with the certificate yet. */
 static enum gz_err write_event_and_recording_times(struct writing                *w,
                                                    const struct certificate_page *page)
 {
@@ -118,16 +123,16 @@ static enum gz_err write_event_and_recording_times(struct writing               
     TRY(buf_add_str(&happened, happened.n > 0 ? "（提交机构自称）"
                                : f->is_made   ? "为起诉制作"
                                               : "发生时间未载明"));
-    TRY(write_fact(w, "发生", &happened));
+    TRY(write_certificate_fact_row(w, "发生", &happened));
     TRY(add_beijing_date_and_time(f->fixed, proven, &fixed));
-    TRY(write_fact(w, "存证", &fixed));
+    TRY(write_certificate_fact_row(w, "存证", &fixed));
     if (fixing_days(f) == 0 || f->fixed.year == 0) return GZ_OK;
     TRY(fixing_add_sentence(f, &sentence));
     return write_value(w, "请注意", buf_bytes(&sentence), PAGE_STRONG);
 }
 
-static enum gz_err write_cosigners(struct writing *w, const struct verify_report *r,
-                                   const json_t *directory)
+static enum gz_err write_cosigning_organisations(struct writing *w, const struct verify_report *r,
+                                                 const json_t *directory)
 {
     DEFER(buf_fini) struct buf names = {0};
     const struct policy       *policy = r->version->policy;
@@ -139,7 +144,7 @@ static enum gz_err write_cosigners(struct writing *w, const struct verify_report
         TRY(fonts_add_text(w->fonts, directory_name(directory, witness), &names));
     }
     TRY(buf_addf(&names, "，共 %zu 家", n));
-    return write_fact(w, "见证机构", &names);
+    return write_certificate_fact_row(w, "见证机构", &names);
 }
 
 enum gz_err certificate_write_facts(struct writing *w, const struct certificate_page *page)
@@ -148,14 +153,15 @@ enum gz_err certificate_write_facts(struct writing *w, const struct certificate_
     const struct verify_report *r = page->report;
     TRY(fonts_add_text(w->fonts, page->words.kind.n > 0 ? page->words.kind : r->entry.kind, &text));
     TRY(add_disclosed_fields_text(w->fonts, r, document_parts, &text));
-    TRY(write_fact(w, "文件", &text));
+    TRY(write_certificate_fact_row(w, "文件", &text));
     for (size_t i = 0; i < COUNT_OF(kind_facts); i++) {
         if (!bytes_eq(r->entry.kind, bytes_str(kind_facts[i].kind))) continue;
         text.n = 0;
         TRY(add_disclosed_fields_text(w->fonts, r, kind_facts[i].parts, &text));
-        TRY(write_fact(w, kind_facts[i].label, &text));
+        TRY(write_certificate_fact_row(w, kind_facts[i].label, &text));
     }
     TRY(write_event_and_recording_times(w, page));
-    TRY(write_cosigners(w, r, page->directory));
-    return write_text_value(w, "存证方式", bytes_str(ledger_operator_sentence(r->version->policy)));
+    TRY(write_cosigning_organisations(w, r, page->directory));
+    return write_labelled_text_row(w, "存证方式",
+                                   bytes_str(describe_who_operates_ledger(r->version->policy)));
 }

@@ -14,9 +14,9 @@ struct font_file {
     struct font_file    *next;
     /* The FreeType face for glyph lookups. It is separate from Cairo's face, which other threads
      * may be drawing with. */
-    FT_Face              asked;
+    FT_Face              lookup_face;
     /* This font's face stays locked, so that Cairo never closes the file. */
-    cairo_scaled_font_t *held;
+    cairo_scaled_font_t *pinned_font;
     char                 path[];
 };
 
@@ -44,7 +44,7 @@ static cairo_scaled_font_t *pin_font_in_cairo(const char *path)
     return NULL;
 }
 
-static struct font_file *add_file(const char *path)
+static struct font_file *open_and_cache_font_file(const char *path)
 {
     const size_t size = strlen(path) + 1;
     FT_Face      asked;
@@ -52,7 +52,7 @@ static struct font_file *add_file(const char *path)
     if (FT_New_Face(library, path, 0, &asked) != 0) return NULL;
     struct font_file *f = malloc(sizeof *f + size);
     if (f != NULL) *f = (struct font_file){opened, asked, pin_font_in_cairo(path)};
-    if (f == NULL || f->held == NULL) {
+    if (f == NULL || f->pinned_font == NULL) {
         (void)FT_Done_Face(asked);
         free(f);
         return NULL;
@@ -67,32 +67,33 @@ struct font_file *font_file_open(const char *path)
     pthread_mutex_lock(&lock);
     struct font_file *f = opened;
     while (f != NULL && strcmp(f->path, path) != 0) f = f->next;
-    if (f == NULL) f = add_file(path);
+    if (f == NULL) f = open_and_cache_font_file(path);
     pthread_mutex_unlock(&lock);
     return f;
 }
 
 cairo_font_face_t *font_file_face(const struct font_file *f)
 {
-    return cairo_scaled_font_get_font_face(f->held);
+    return cairo_scaled_font_get_font_face(f->pinned_font);
 }
 
 bool font_file_glyph(struct font_file *f, uint32_t rune, struct glyph *out)
 {
     FT_Fixed advance = 0;
     pthread_mutex_lock(&lock);
-    const uint32_t index = FT_Get_Char_Index(f->asked, rune);
-    const bool has = index != 0 && FT_Get_Advance(f->asked, index, FT_LOAD_NO_SCALE, &advance) == 0;
+    const uint32_t index = FT_Get_Char_Index(f->lookup_face, rune);
+    const bool     has_glyph =
+        index != 0 && FT_Get_Advance(f->lookup_face, index, FT_LOAD_NO_SCALE, &advance) == 0;
     pthread_mutex_unlock(&lock);
-    if (!has) return false;
+    if (!has_glyph) return false;
     out->index = index;
-    out->advance = (int32_t)(advance * GLYPH_EM / f->asked->units_per_EM);
+    out->advance = (int32_t)(advance * GLYPH_EM / f->lookup_face->units_per_EM);
     return true;
 }
 
 /* --- finding the font folder ------------------------------------------------------------------ */
 
-static bool has_fonts(const char *folder)
+static bool folder_has_fonts(const char *folder)
 {
     char path[FONT_PATH_MAX + 32];
     snprintf(path, sizeof path, "%s/serif.otf", folder);
@@ -106,7 +107,7 @@ bool font_folder_find(char out[FONT_PATH_MAX])
     char                     program[PATH_MAX];
     if (given != NULL) {
         snprintf(out, FONT_PATH_MAX, "%s", given);
-        return has_fonts(out);
+        return folder_has_fonts(out);
     }
     const ssize_t n = readlink("/proc/self/exe", program, sizeof program - 1);
     program[n < 0 ? 0 : n] = 0;
@@ -114,7 +115,7 @@ bool font_folder_find(char out[FONT_PATH_MAX])
     if (slash != NULL) *slash = 0;
     for (size_t i = 0; i < COUNT_OF(places); i++) {
         const int length = snprintf(out, FONT_PATH_MAX, "%s/%s", program, places[i]);
-        if (length > 0 && length < FONT_PATH_MAX && has_fonts(out)) return true;
+        if (length > 0 && length < FONT_PATH_MAX && folder_has_fonts(out)) return true;
     }
     return false;
 }

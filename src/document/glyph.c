@@ -63,12 +63,12 @@ void glyphs_free(struct glyphs **glyphs)
     *glyphs = NULL;
 }
 
-cairo_font_face_t *glyphs_font(const struct glyphs *g, uint16_t font)
+cairo_font_face_t *glyphs_get_font_face(const struct glyphs *g, uint16_t font)
 {
     return font_file_face(g->fonts[font]);
 }
 
-/* --- looking up ------------------------------------------------------------------------------- */
+/* --- Looking up glyphs in the fonts ----------------------------------------------------------- */
 
 static bool find_glyph_in_font(struct glyphs *g, uint16_t font, uint32_t rune, struct glyph *out)
 {
@@ -82,17 +82,17 @@ static bool find_glyph_in_font(struct glyphs *g, uint16_t font, uint32_t rune, s
     return true;
 }
 
-/* Finds the glyph for `rune`. An empty checkbox (□) is drawn with the glyph of ☐, which has the
- * same size as the ticked box. The PDF's searchable text keeps □. */
+/* Finds the glyph for `rune`. An empty checkbox (□) gets the glyph of ☐, which has the same size as
+ * the ticked box. The PDF's searchable text keeps □. */
 static struct glyph look_up_glyph(struct glyphs *g, enum typeface face, uint32_t rune)
 {
     struct glyph found = {.is_known = true};
     if (text_is_hidden_rune(rune)) return found;
-    bool has = rune == WHITE_SQUARE && find_glyph_in_font(g, SYMBOLS, BALLOT_BOX, &found);
-    for (const uint16_t *font = order[face]; *font != RARE && !has; font++)
-        has = find_glyph_in_font(g, *font, rune, &found);
-    for (uint16_t font = RARE; font < FONTS && !has; font++)
-        has = find_glyph_in_font(g, font, rune, &found);
+    bool is_found = rune == WHITE_SQUARE && find_glyph_in_font(g, SYMBOLS, BALLOT_BOX, &found);
+    for (const uint16_t *font = order[face]; *font != RARE && !is_found; font++)
+        is_found = find_glyph_in_font(g, *font, rune, &found);
+    for (uint16_t font = RARE; font < FONTS && !is_found; font++)
+        is_found = find_glyph_in_font(g, font, rune, &found);
     return found;
 }
 

@@ -19,7 +19,7 @@ const char *court_verification_page_url(const json_t *directory)
     return json_member_str(directory, "verify_page");
 }
 
-const char *ledger_operator_sentence(const struct policy *policy)
+const char *describe_who_operates_ledger(const struct policy *policy)
 {
     return policy_count_logs(policy) == 1
                ? "账本由一家机构记录，各见证机构留存副本并共同签名，不是联盟链。"
@@ -66,10 +66,10 @@ enum gz_err write_paper_head(struct writing *w, const struct paper_head *head)
     return write_value_beside_qr(w, "核验网址", buf_bytes(&address), PAGE_BODY);
 }
 
-enum gz_err write_text_value(struct writing *w, const char *label, struct bytes text)
+enum gz_err write_labelled_text_row(struct writing *w, const char *label, struct bytes text)
 {
     DEFER(buf_fini) struct buf safe = {0};
-    TRY(printed_text_add_typed(w->fonts, text, &safe));
+    TRY(printed_text_add_user_input(w->fonts, text, &safe));
     return write_value(w, label, buf_bytes(&safe), PAGE_BODY);
 }
 

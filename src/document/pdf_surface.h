@@ -4,7 +4,8 @@
 
 #include "base/buf.h"
 
-/* The PDF is appended to `out`, which must outlive the surface. The size is in points. */
+/* Creates a Cairo surface that appends a PDF to `out`, which must outlive the surface. The size is
+ * in points. */
 cairo_surface_t *pdf_surface_new(struct buf *out, int width, int height);
 /* Finishes and destroys the surface, even if `e` is an error. Returns `e`, or GZ_MEMORY if `e` is
  * GZ_OK and Cairo failed. */

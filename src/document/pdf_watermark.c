@@ -6,7 +6,7 @@
 
 #include "document/page.h"
 #include "document/pdf_surface.h"
-#include "document/text_lines.h"
+#include "document/paragraph_layout.h"
 
 enum { WATERMARK_FOOT_PT = PAGE_HEIGHT_PT - 24, WATERMARK_ROWS = 3, PAGE_SIDE_MAX_PT = 100000 };
 
@@ -15,14 +15,14 @@ static void draw_watermark_lines(const struct text_lines *lines, cairo_t *cr, in
     const int n = (int)text_lines_count(lines);
     for (int i = 0; i < n; i++)
         text_lines_draw(lines, (size_t)i, cr, x_pt * PT,
-                        y_pt * PT - (n - 1 - i) * line_style_height(LINE_SMALL));
+                        y_pt * PT - (n - 1 - i) * text_style_line_height(LINE_SMALL));
 }
 
-enum gz_err pdf_watermark_draw(struct fonts *fonts, struct bytes text, struct buf *out)
+enum gz_err pdf_watermark_create_page(struct fonts *fonts, struct bytes text, struct buf *out)
 {
     DEFER(text_lines_fini) struct text_lines lines = {.glyphs = fonts_glyphs(fonts)};
-    const struct paragraph words = {.text = text, .style = LINE_SMALL, .align = LINE_CENTER};
-    TRY(text_lines_add_paragraph(&lines, &words, PAGE_TEXT_PT * PT));
+    const struct paragraph paragraph = {.text = text, .style = LINE_SMALL, .align = LINE_CENTER};
+    TRY(text_lines_add_paragraph(&lines, &paragraph, PAGE_TEXT_PT * PT));
     cairo_surface_t *page = pdf_surface_new(out, PAGE_WIDTH_PT, PAGE_HEIGHT_PT);
     cairo_t         *cr = cairo_create(page);
     draw_watermark_lines(&lines, cr, PAGE_MARGIN_PT, WATERMARK_FOOT_PT);
@@ -40,13 +40,13 @@ enum gz_err pdf_watermark_draw(struct fonts *fonts, struct bytes text, struct bu
     return pdf_surface_end(page, GZ_OK);
 }
 
-static void close_marked_pdf(qpdf_data *q)
+static void close_qpdf_handle(qpdf_data *q)
 {
     if (qpdf_has_error(*q)) (void)qpdf_get_error(*q);
     qpdf_cleanup(q);
 }
 
-static enum gz_err read_marked_pdf(qpdf_data q, struct bytes pdf)
+static enum gz_err open_pdf_for_watermarking(qpdf_data q, struct bytes pdf)
 {
     qpdf_set_suppress_warnings(q, QPDF_TRUE);
     qpdf_silence_errors(q);
@@ -63,7 +63,7 @@ static qpdf_oh new_content_stream(qpdf_data q, struct bytes content)
 }
 
 /* Turns the watermark's page into a form XObject that fills the unit square. */
-static qpdf_oh watermark_as_form(qpdf_data q)
+static qpdf_oh watermark_as_form_xobject(qpdf_data q)
 {
     const qpdf_oh page = qpdf_get_page_n(q, 0), form = qpdf_oh_get_key(q, page, "/Contents");
     const qpdf_oh entries = qpdf_oh_get_dict(q, form);
@@ -74,46 +74,47 @@ static qpdf_oh watermark_as_form(qpdf_data q)
     return form;
 }
 
-static qpdf_oh ensure_dictionary(qpdf_data q, qpdf_oh parent, const char *key)
+static qpdf_oh get_or_create_pdf_dictionary(qpdf_data q, qpdf_oh parent, const char *key)
 {
     if (!qpdf_oh_is_dictionary(q, qpdf_oh_get_key(q, parent, key)))
         qpdf_oh_replace_key(q, parent, key, qpdf_oh_new_dictionary(q));
     return qpdf_oh_get_key(q, parent, key);
 }
 
-static int page_box_number(qpdf_data q, qpdf_oh page, int at)
+static int page_box_coordinate(qpdf_data q, qpdf_oh page, int index)
 {
     const char   *box = qpdf_oh_has_key(q, page, "/CropBox") ? "/CropBox" : "/MediaBox";
-    const qpdf_oh number = qpdf_oh_get_array_item(q, qpdf_oh_get_key(q, page, box), at);
+    const qpdf_oh number = qpdf_oh_get_array_item(q, qpdf_oh_get_key(q, page, box), index);
     const long    value = strtol(qpdf_oh_unparse_resolved(q, number), NULL, 10);
     return value < -PAGE_SIDE_MAX_PT || value > PAGE_SIDE_MAX_PT ? 0 : (int)value;
 }
 
-static void overlay_page(qpdf_data q, qpdf_oh page, qpdf_oh form)
+static void overlay_watermark_on_page(qpdf_data q, qpdf_oh page, qpdf_oh watermark)
 {
-    const int     x = page_box_number(q, page, 0), y = page_box_number(q, page, 1);
+    const int     x = page_box_coordinate(q, page, 0), y = page_box_coordinate(q, page, 1);
     const qpdf_oh own = qpdf_oh_get_key(q, page, "/Contents"), all = qpdf_oh_new_array(q);
     char          drawing[128];
     (void)snprintf(drawing, sizeof drawing, "\nQ q %d 0 0 %d %d %d cm /GuzhengWatermark Do Q\n",
-                   page_box_number(q, page, 2) - x, page_box_number(q, page, 3) - y, x, y);
+                   page_box_coordinate(q, page, 2) - x, page_box_coordinate(q, page, 3) - y, x, y);
     qpdf_oh_append_item(q, all, new_content_stream(q, BYTES_LIT("q\n")));
     if (qpdf_oh_is_stream(q, own)) qpdf_oh_append_item(q, all, own);
     for (int i = 0; qpdf_oh_is_array(q, own) && i < qpdf_oh_get_array_n_items(q, own); i++)
         qpdf_oh_append_item(q, all, qpdf_oh_get_array_item(q, own, i));
     qpdf_oh_append_item(q, all, new_content_stream(q, bytes_str(drawing)));
     qpdf_oh_replace_key(q, page, "/Contents", all);
-    const qpdf_oh resources = ensure_dictionary(q, page, "/Resources");
-    qpdf_oh_replace_key(q, ensure_dictionary(q, resources, "/XObject"), "/GuzhengWatermark", form);
+    const qpdf_oh resources = get_or_create_pdf_dictionary(q, page, "/Resources");
+    qpdf_oh_replace_key(q, get_or_create_pdf_dictionary(q, resources, "/XObject"),
+                        "/GuzhengWatermark", watermark);
 }
 
 enum gz_err pdf_watermark_apply(struct bytes pdf, struct bytes watermark, struct buf *out)
 {
-    DEFER(close_marked_pdf) qpdf_data mark = qpdf_init(), q = qpdf_init();
-    TRY(read_marked_pdf(mark, watermark));
-    TRY(read_marked_pdf(q, pdf));
-    const qpdf_oh form = qpdf_oh_copy_foreign_object(q, mark, watermark_as_form(mark));
+    DEFER(close_qpdf_handle) qpdf_data mark = qpdf_init(), q = qpdf_init();
+    TRY(open_pdf_for_watermarking(mark, watermark));
+    TRY(open_pdf_for_watermarking(q, pdf));
+    const qpdf_oh form = qpdf_oh_copy_foreign_object(q, mark, watermark_as_form_xobject(mark));
     for (int i = 0; i < qpdf_get_num_pages(q); i++)
-        overlay_page(q, qpdf_get_page_n(q, (size_t)i), form);
+        overlay_watermark_on_page(q, qpdf_get_page_n(q, (size_t)i), form);
     if (qpdf_has_error(mark) || qpdf_has_error(q)) return GZ_MALFORMED;
     if ((qpdf_init_write_memory(q) & QPDF_ERRORS) != 0) return GZ_MEMORY;
     qpdf_set_deterministic_ID(q, QPDF_TRUE);

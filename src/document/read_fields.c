@@ -6,12 +6,13 @@
 #include "base/wiped_buf.h"
 #include "core/json.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 
-/* Space reserved for the final entry that counts dropped fields, and for the closing brace. */
+/* The space reserved at the end of the encoded OCR fields. It holds the closing brace and an entry
+ * that says how many fields did not fit. */
 enum { LAST_ROW_CHARACTERS = 40, LAST_ROW_BYTES = 3 * LAST_ROW_CHARACTERS };
 
-/* --- writing ---------------------------------------------------------------------------------- */
+/* --- Encoding OCR values for storage ---------------------------------------------------------- */
 
 static size_t count_characters(struct bytes text)
 {
@@ -20,7 +21,7 @@ static size_t count_characters(struct bytes text)
     return n;
 }
 
-static enum gz_err encode_row(const json_t *field, struct buf *out)
+static enum gz_err encode_ocr_field(const json_t *field, struct buf *out)
 {
     TRY(buf_add_byte(out, out->n == 0 ? '{' : ','));
     TRY(json_add_string(json_member_bytes(field, "name"), out));
@@ -37,7 +38,7 @@ enum gz_err ocr_fields_encode(const json_t *fields, size_t characters_max, size_
     JSON_EACH(field, fields) {
         const size_t before = text.n;
         if (json_member_bytes(field, "text").n == 0) continue;
-        TRY(encode_row(field, &text));
+        TRY(encode_ocr_field(field, &text));
         if (text.n + LAST_ROW_BYTES <= bytes_max &&
             count_characters(buf_bytes(&text)) + LAST_ROW_CHARACTERS <= characters_max)
             continue;
@@ -52,7 +53,7 @@ enum gz_err ocr_fields_encode(const json_t *fields, size_t characters_max, size_
     return buf_add(out, buf_bytes(&text));
 }
 
-/* --- reading ---------------------------------------------------------------------------------- */
+/* --- Parsing stored OCR values ---------------------------------------------------------------- */
 
 json_t *read_fields_rows(struct bytes text)
 {
@@ -86,7 +87,7 @@ static size_t find_separator_offset(struct bytes text, struct bytes sign)
 
 /* Parses the older format, "name：value；name：value". Separators inside values are not escaped. So
  * a piece with no name, or with a repeated name, is treated as part of the previous value. */
-static json_t *parse_legacy_field_sentence(struct bytes text)
+static json_t *parse_legacy_ocr_fields(struct bytes text)
 {
     const struct bytes behind = BYTES_LIT("；"), between = BYTES_LIT("：");
     json_t            *values = json_object(), *last = NULL;
@@ -107,7 +108,7 @@ static json_t *parse_legacy_field_sentence(struct bytes text)
 
 json_t *ocr_fields_decode(struct bytes text)
 {
-    if (!bytes_starts(text, BYTES_LIT("{"))) return parse_legacy_field_sentence(text);
+    if (!bytes_starts(text, BYTES_LIT("{"))) return parse_legacy_ocr_fields(text);
     json_t *rows = read_fields_rows(text);
     return rows == NULL ? json_object() : rows;
 }

@@ -1,6 +1,7 @@
-/* Encodes and decodes a record's `read.fields`, which holds all values that OCR read from a scan.
- * The format is a JSON object as text: {"姓名":"王思远","性别":"男"}. Older records hold a plain
- * sentence, "姓名：王思远；性别：男", which never begins with a brace. */
+/* Encodes and decodes the record field `read.fields`, which holds all values that OCR read from a
+ * scan. The format is a JSON object of labels and values, such as {"姓名":"王思远"} (name: Wang
+ * Siyuan). Older records hold plain text, "label：value；label：value", which never begins with a
+ * brace. */
 #pragma once
 #include <jansson.h>
 
@@ -19,8 +20,8 @@ enum gz_err ocr_fields_encode(const json_t *fields, size_t characters_max, size_
 /* Parses OCR values that are stored as a JSON object. Returns NULL for any other text, which
  * callers show unchanged. */
 json_t *read_fields_rows(struct bytes text);
-/* Parses the OCR values in one disclosed field of a certificate, whose value is `json`. Returns
- * NULL unless that field is `read.fields` or the new value in a correction. */
+/* Parses the OCR values in one field of an evidence certificate, whose value is `json`. Returns
+ * NULL unless the field is `read.fields`, or the new value in a correction record. */
 json_t *read_fields_disclosed(struct bytes kind, struct bytes name, struct bytes json);
 /* Parses OCR values that are stored as a JSON object or, in older records, as "name：value；…".
  * Returns NULL if out of memory. */

@@ -59,7 +59,8 @@ static bool starts_excel_escape(struct bytes text)
 
 /* Copies a cell's text into the scratch buffer s->cell as a C string, and widens the column to
  * fit. */
-static enum gz_err prepare_cell(struct spreadsheet *s, lxw_col_t column, struct bytes text)
+static enum gz_err buffer_cell_text_and_fit_column(struct spreadsheet *s, lxw_col_t column,
+                                                   struct bytes text)
 {
     unsigned width = COLUMN_MARGIN;
     s->cell.n = 0;
@@ -68,22 +69,22 @@ static enum gz_err prepare_cell(struct spreadsheet *s, lxw_col_t column, struct 
             TRY(buf_add_str(&s->cell, "_x005F"));
         const uint32_t rune = text_next_rune(text, &at);
         if (width < COLUMN_WIDTH_MAX) width += rune < 0x80 ? 1 : 2;
-        TRY(office_add_rune(&s->cell, rune));
+        TRY(office_xml_append_character(&s->cell, rune));
     }
     if (s->row >= NAMES_ROW && width > s->widths[column]) s->widths[column] = width;
     return buf_add_byte(&s->cell, 0);
 }
 
-static enum gz_err write_caption(struct spreadsheet *s, lxw_row_t row, lxw_col_t column,
-                                 struct bytes text, lxw_format *format)
+static enum gz_err write_caption_cell(struct spreadsheet *s, lxw_row_t row, lxw_col_t column,
+                                      struct bytes text, lxw_format *format)
 {
     s->row = row;
-    TRY(prepare_cell(s, column, text));
+    TRY(buffer_cell_text_and_fit_column(s, column, text));
     return convert_xlsx_error(
         worksheet_write_string(s->sheet, row, column, (char *)s->cell.p, format));
 }
 
-static lxw_error write_prepared_cell(const struct spreadsheet *s, lxw_col_t column)
+static lxw_error write_buffered_cell(const struct spreadsheet *s, lxw_col_t column)
 {
     const enum spreadsheet_column_type type = s->types[column];
     const char                        *text = (const char *)s->cell.p;
@@ -112,7 +113,8 @@ static enum gz_err add_cell_formats(struct spreadsheet *s)
     return GZ_OK;
 }
 
-static enum gz_err write_captions(struct spreadsheet *s, const struct spreadsheet_head *head)
+static enum gz_err write_title_and_header_rows(struct spreadsheet               *s,
+                                               const struct spreadsheet_heading *head)
 {
     lxw_format *title = workbook_add_format(s->book), *name = workbook_add_format(s->book);
     if (title == NULL || name == NULL) return GZ_MEMORY;
@@ -120,16 +122,16 @@ static enum gz_err write_captions(struct spreadsheet *s, const struct spreadshee
     format_set_bold(name);
     format_set_border(name, LXW_BORDER_THIN);
     format_set_bg_color(name, 0xE8ECEF);
-    TRY(write_caption(s, 0, 0, head->title, title));
-    TRY(write_caption(s, 1, 0, head->stamp, NULL));
+    TRY(write_caption_cell(s, 0, 0, head->title, title));
+    TRY(write_caption_cell(s, 1, 0, head->subtitle, NULL));
     for (lxw_col_t i = 0; i < s->columns_n; i++) {
         s->types[i] = head->columns[i].type;
-        TRY(write_caption(s, NAMES_ROW, i, head->columns[i].name, name));
+        TRY(write_caption_cell(s, NAMES_ROW, i, head->columns[i].name, name));
     }
     return GZ_OK;
 }
 
-enum gz_err spreadsheet_begin(const struct spreadsheet_head *head, struct spreadsheet **out)
+enum gz_err spreadsheet_begin(const struct spreadsheet_heading *head, struct spreadsheet **out)
 {
     lxw_workbook_options options = {.constant_memory = LXW_TRUE};
     char                 path[32];
@@ -145,15 +147,15 @@ enum gz_err spreadsheet_begin(const struct spreadsheet_head *head, struct spread
     s->sheet = s->book == NULL ? NULL : workbook_add_worksheet(s->book, "清单");
     if (s->sheet == NULL) return GZ_IO;
     TRY(add_cell_formats(s));
-    return write_captions(s, head);
+    return write_title_and_header_rows(s, head);
 }
 
 static enum gz_err write_cells(struct spreadsheet *s, lxw_row_t row, const struct bytes *cells)
 {
     s->row = row;
     for (lxw_col_t i = 0; i < s->columns_n; i++) {
-        TRY(prepare_cell(s, i, cells[i]));
-        TRY(convert_xlsx_error(write_prepared_cell(s, i)));
+        TRY(buffer_cell_text_and_fit_column(s, i, cells[i]));
+        TRY(convert_xlsx_error(write_buffered_cell(s, i)));
     }
     return GZ_OK;
 }
@@ -165,21 +167,21 @@ enum gz_err spreadsheet_add_row(struct spreadsheet *s, const struct bytes *cells
 }
 
 /* Adds the autofilter. libxlsxwriter accepts a range only before any later row is written. */
-static enum gz_err add_row_filter(const struct spreadsheet *s)
+static enum gz_err add_autofilter(const struct spreadsheet *s)
 {
     return convert_xlsx_error(
         worksheet_autofilter(s->sheet, NAMES_ROW, 0, s->row, s->columns_n - 1));
 }
 
 /* The totals row follows an empty row, because Excel extends a filter over every adjacent row. */
-enum gz_err spreadsheet_add_total(struct spreadsheet *s, const struct bytes *cells)
+enum gz_err spreadsheet_add_totals_row(struct spreadsheet *s, const struct bytes *cells)
 {
-    TRY(add_row_filter(s));
+    TRY(add_autofilter(s));
     s->has_total = true;
     return write_cells(s, s->row + 2, cells);
 }
 
-static enum gz_err lay_out_sheet(const struct spreadsheet *s)
+static enum gz_err set_sheet_and_print_layout(const struct spreadsheet *s)
 {
     for (lxw_col_t i = 0; i < s->columns_n; i++)
         TRY(convert_xlsx_error(worksheet_set_column(s->sheet, i, i, s->widths[i], NULL)));
@@ -201,11 +203,11 @@ static enum gz_err check_temporary_space(FILE *rows)
     return disk.f_bavail * disk.f_frsize > (uint64_t)ftell(rows) + OTHER_PARTS_SIZE ? GZ_OK : GZ_IO;
 }
 
-enum gz_err spreadsheet_end(struct spreadsheet *s, struct buf *out)
+enum gz_err spreadsheet_finish_to_buffer(struct spreadsheet *s, struct buf *out)
 {
     lxw_workbook *book = s->book;
-    if (!s->has_total) TRY(add_row_filter(s));
-    TRY(lay_out_sheet(s));
+    if (!s->has_total) TRY(add_autofilter(s));
+    TRY(set_sheet_and_print_layout(s));
     TRY(check_temporary_space(s->sheet->optimize_tmpfile));
     s->book = NULL;
     s->sheet = NULL;
@@ -221,7 +223,8 @@ enum gz_err spreadsheet_end(struct spreadsheet *s, struct buf *out)
 void spreadsheet_free(struct spreadsheet **s)
 {
     if (*s == NULL) return;
-    /* libxlsxwriter closes its temporary file of rows only for a workbook that it finishes. */
+    /* Close libxlsxwriter's temporary file of rows here, because the library closes it only when a
+     * workbook is finished. */
     if ((*s)->sheet != NULL) (void)fclose((*s)->sheet->optimize_tmpfile);
     if ((*s)->book != NULL) lxw_workbook_free((*s)->book);
     file_close(&(*s)->file);

@@ -1,7 +1,7 @@
 /* Writes one table as an Excel workbook. Rows pass through a nameless temporary file, so only the
  * compressed result is held in memory. No cell ever becomes a formula. All texts are UTF-8. */
 #pragma once
-#include "document/office_text.h"
+#include "document/office_xml_text.h"
 
 #define SPREADSHEET_MEDIA_TYPE OFFICE_MEDIA_TYPE "spreadsheetml.sheet"
 enum { SPREADSHEET_COLUMNS_MAX = 64, SPREADSHEET_ROWS_MAX = 1000000 };
@@ -10,13 +10,13 @@ enum { SPREADSHEET_COLUMNS_MAX = 64, SPREADSHEET_ROWS_MAX = 1000000 };
  * stays text. */
 enum spreadsheet_column_type {
     SPREADSHEET_TEXT,
-    SPREADSHEET_NUMBER, /* Such as -12.5. */
+    SPREADSHEET_NUMBER, /* A plain number, such as -12.5. */
     SPREADSHEET_MONEY,  /* A number shown with separators and two decimals. */
-    SPREADSHEET_DATE,   /* Such as 2026-03-05. */
+    SPREADSHEET_DATE,   /* A date, such as 2026-03-05. */
     SPREADSHEET_TYPES
 };
-struct spreadsheet_head {
-    struct bytes title, stamp; /* The first two rows, repeated on every printed page. */
+struct spreadsheet_heading {
+    struct bytes title, subtitle; /* The first two rows, repeated on every printed page. */
     size_t       columns_n;
     struct {
         struct bytes                 name;
@@ -26,13 +26,13 @@ struct spreadsheet_head {
 
 struct spreadsheet;
 /* Starts a workbook. The caller must free *out even after an error. */
-enum gz_err spreadsheet_begin(const struct spreadsheet_head *head, struct spreadsheet **out);
+enum gz_err spreadsheet_begin(const struct spreadsheet_heading *head, struct spreadsheet **out);
 /* Adds a row, given one cell for each column. Returns GZ_LIMIT if there are too many rows, or if a
  * text is too long for Excel. */
 enum gz_err spreadsheet_add_row(struct spreadsheet *s, const struct bytes *cells);
 /* Adds the totals row, after all other rows. It is set apart, so that sorting and filtering skip
  * it. */
-enum gz_err spreadsheet_add_total(struct spreadsheet *s, const struct bytes *cells);
+enum gz_err spreadsheet_add_totals_row(struct spreadsheet *s, const struct bytes *cells);
 /* Appends the finished file; call it only once. Returns GZ_IO if the temporary folder is full. */
-enum gz_err spreadsheet_end(struct spreadsheet *s, struct buf *out);
-void        spreadsheet_free(struct spreadsheet **s); /* Use with DEFER. */
+enum gz_err spreadsheet_finish_to_buffer(struct spreadsheet *s, struct buf *out);
+void        spreadsheet_free(struct spreadsheet **s); /* Frees the workbook. Use with DEFER. */

@@ -17,32 +17,33 @@ static const char others[] = "others";
 static struct {
     pthread_mutex_t lock;
     struct {
-        _Atomic size_t      n;
-        struct alarm        alarms[SLOTS];
-        struct alarm_counts counts;
+        _Atomic size_t                 n;
+        struct alarm                   alarms[SLOTS];
+        struct alarm_transition_counts counts;
     } codes[ALARM_CODES];
     struct time ticked;
-    /* How many log lines had been suppressed as possible secrets at the last
-     * alarm_end_quiet_alarms. */
+    /* The number of log lines suppressed for containing a possible secret, as of the last periodic
+     * check of the alarms. */
     uint64_t    withheld;
-    /* The alarms that survive a restart have changed, so unlock_state must have them saved. */
-    bool        wants_keeper;
-    void (*keep)(void);
+    /* True if a persistent alarm (one that survives a restart) has changed. unlock_alarm_state then
+     * calls the save callback. */
+    bool        needs_save;
+    void (*save)(void);
     /* The alarm state has no initialiser: all zero is a valid unlocked mutex, and the executable
      * stays half a megabyte smaller. */
 } state;
 
-static void lock_state(void)
+static void lock_alarm_state(void)
 {
     pthread_mutex_lock(&state.lock);
 }
 
-static void unlock_state(void)
+static void unlock_alarm_state(void)
 {
-    void (*keep)(void) = state.wants_keeper ? state.keep : NULL;
-    state.wants_keeper = false;
+    void (*save)(void) = state.needs_save ? state.save : NULL;
+    state.needs_save = false;
     pthread_mutex_unlock(&state.lock);
-    if (keep != NULL) keep();
+    if (save != NULL) save();
 }
 
 /* Copies an alarm's subject (the court, file or key concerned) as a single UTF-8 word that is safe
@@ -78,10 +79,10 @@ static struct alarm *find_or_add_alarm(enum alarm_code code, const char *subject
     return a;
 }
 
-/* --- logging ---------------------------------------------------------------------------------- */
+/* --- Writing alarms to the log ---------------------------------------------------------------- */
 
-/* Formats the trailing fields of a log line. The alarm's code always comes last, even if the
- * message text has a code of its own. */
+/* Formats the `subject=` and `code=` fields that end an alarm's log line. The alarm's code always
+ * comes last, even if the message text has a code of its own. */
 static const char *format_alarm_log_fields(enum alarm_code code, const char *subject,
                                            char out[MEMBERS_SIZE])
 {
@@ -90,8 +91,8 @@ static const char *format_alarm_log_fields(enum alarm_code code, const char *sub
     return out;
 }
 
-[[gnu::format(printf, 3, 4)]] static void log_about(const struct alarm *a, int level,
-                                                    const char *format, ...)
+[[gnu::format(printf, 3, 4)]] static void log_alarm_message(const struct alarm *a, int level,
+                                                            const char *format, ...)
 {
     char    members[MEMBERS_SIZE];
     va_list values;
@@ -104,42 +105,42 @@ static const char *format_alarm_log_fields(enum alarm_code code, const char *sub
 static void log_alarm_transition(const struct alarm *a, enum alarm_transition move)
 {
     const char *level = alarm_level_name(a->level);
-    if (move == ALARM_BEGINS) log_about(a, LOG_ALARM, "begins level=%s", level);
-    if (move == ALARM_RISES) log_about(a, LOG_ALARM, "rises level=%s", level);
-    if (move == ALARM_FALLS) log_about(a, LOG_INFO, "falls level=%s", level);
-    if (move == ALARM_IS_NOTED) log_about(a, LOG_INFO, "noted");
-    if (move == ALARM_ENDS) log_about(a, LOG_INFO, "ends");
+    if (move == ALARM_BEGINS) log_alarm_message(a, LOG_ALARM, "begins level=%s", level);
+    if (move == ALARM_RISES) log_alarm_message(a, LOG_ALARM, "rises level=%s", level);
+    if (move == ALARM_FALLS) log_alarm_message(a, LOG_INFO, "falls level=%s", level);
+    if (move == ALARM_IS_ACKNOWLEDGED) log_alarm_message(a, LOG_INFO, "noted");
+    if (move == ALARM_ENDS) log_alarm_message(a, LOG_INFO, "ends");
 }
 
-/* --- state changes (the caller holds the lock) ------------------------------------------------ */
+/* --- Changing an alarm's state (the caller holds the lock) ------------------------------------ */
 
 static enum alarm_transition apply_alarm_event(struct alarm *a, struct alarm_event e)
 {
-    const bool was_lasting = alarm_is_persistent(a);
+    const bool was_lasting = alarm_survives_restart(a);
     e.now = clock_now();
     e.now_ms = clock_monotonic_ms();
-    const enum alarm_transition move = alarm_step(a, &e);
-    state.codes[a->code].counts.begun += move == ALARM_BEGINS;
+    const enum alarm_transition move = alarm_handle_event(a, &e);
+    state.codes[a->code].counts.raised += move == ALARM_BEGINS;
     state.codes[a->code].counts.ended += move == ALARM_ENDS;
-    state.wants_keeper |=
-        was_lasting != alarm_is_persistent(a) || (was_lasting && move != ALARM_STAYS);
+    state.needs_save |=
+        was_lasting != alarm_survives_restart(a) || (was_lasting && move != ALARM_STAYS);
     return move;
 }
 
-static enum alarm_transition apply_cause_level(struct alarm *a, enum alarm_level level)
+static enum alarm_transition report_alarm_cause_level(struct alarm *a, enum alarm_level level)
 {
     return apply_alarm_event(a, (struct alarm_event){.kind = ALARM_CAUSE, .level = level});
 }
 
-/* Records that the alarm's cause is present, and clears the cause at once if it is momentary
- * (`is_over`). No caller clears the catch-all subject "others", so its cause counts as momentary
- * too and must be reported repeatedly. */
+/* Records that the alarm's cause is present, and clears the cause at once if `is_momentary`. Alarms
+ * with the catch-all subject "others" are treated as momentary too, because no caller ever clears
+ * them. */
 static enum alarm_transition record_alarm_cause(struct alarm *a, enum alarm_level level,
-                                                bool is_over)
+                                                bool is_momentary)
 {
-    const enum alarm_transition move = apply_cause_level(a, level);
-    if ((is_over || strcmp(a->subject, others) == 0) && !alarm_is_persistent(a))
-        (void)apply_cause_level(a, ALARM_NONE);
+    const enum alarm_transition move = report_alarm_cause_level(a, level);
+    if ((is_momentary || strcmp(a->subject, others) == 0) && !alarm_survives_restart(a))
+        (void)report_alarm_cause_level(a, ALARM_NONE);
     return move;
 }
 
@@ -152,7 +153,7 @@ static void remove_ended_alarms(enum alarm_code code)
     state.codes[code].n = kept;
 }
 
-/* --- reporting causes ------------------------------------------------------------------------- */
+/* --- Raising and clearing alarms -------------------------------------------------------------- */
 
 static enum alarm_level default_alarm_level(enum alarm_code code)
 {
@@ -162,14 +163,15 @@ static enum alarm_level default_alarm_level(enum alarm_code code)
 
 /* Raises the alarm and returns the trailing fields for its log line. The caller logs only
  * afterwards, so that anyone who sees the line also finds the alarm. */
-static const char *raise_and_format_log_fields(enum alarm_code code, const char *subject,
-                                               bool is_over, char members[MEMBERS_SIZE])
+static const char *raise_alarm_and_format_log_fields(enum alarm_code code, const char *subject,
+                                                     bool is_momentary, char members[MEMBERS_SIZE])
 {
     char word[ALARM_SUBJECT_SIZE];
     sanitise_alarm_subject(subject, word);
-    lock_state();
-    (void)record_alarm_cause(find_or_add_alarm(code, word), default_alarm_level(code), is_over);
-    unlock_state();
+    lock_alarm_state();
+    (void)record_alarm_cause(find_or_add_alarm(code, word), default_alarm_level(code),
+                             is_momentary);
+    unlock_alarm_state();
     return format_alarm_log_fields(code, word, members);
 }
 
@@ -180,7 +182,8 @@ void alarm_raise(enum alarm_code code, const char *subject, const char *componen
     va_list values;
     va_start(values, format);
     log_with_members(LOG_ALARM, component,
-                     raise_and_format_log_fields(code, subject, false, members), format, values);
+                     raise_alarm_and_format_log_fields(code, subject, false, members), format,
+                     values);
     va_end(values);
 }
 
@@ -191,7 +194,8 @@ void alarm_pulse(enum alarm_code code, const char *subject, const char *componen
     va_list values;
     va_start(values, format);
     log_with_members(LOG_ALARM, component,
-                     raise_and_format_log_fields(code, subject, true, members), format, values);
+                     raise_alarm_and_format_log_fields(code, subject, true, members), format,
+                     values);
     va_end(values);
 }
 
@@ -200,16 +204,16 @@ void alarm_clear(enum alarm_code code, const char *subject)
     char word[ALARM_SUBJECT_SIZE];
     if (state.codes[code].n == 0) return;
     if (subject != NULL) sanitise_alarm_subject(subject, word);
-    lock_state();
+    lock_alarm_state();
     for (size_t i = 0; i < state.codes[code].n; i++) {
         struct alarm *a = &state.codes[code].alarms[i];
         if (!a->is_relayed && (subject == NULL || strcmp(a->subject, word) == 0))
-            (void)apply_cause_level(a, ALARM_NONE);
+            (void)report_alarm_cause_level(a, ALARM_NONE);
     }
-    unlock_state();
+    unlock_alarm_state();
 }
 
-void alarm_set(enum alarm_code code, const char *subject, enum alarm_level level)
+void alarm_set_level(enum alarm_code code, const char *subject, enum alarm_level level)
 {
     char word[ALARM_SUBJECT_SIZE];
     if (level == ALARM_NONE) {
@@ -217,35 +221,36 @@ void alarm_set(enum alarm_code code, const char *subject, enum alarm_level level
         return;
     }
     sanitise_alarm_subject(subject, word);
-    lock_state();
+    lock_alarm_state();
     struct alarm *a = find_or_add_alarm(code, word);
     log_alarm_transition(a, record_alarm_cause(a, level, false));
-    unlock_state();
+    unlock_alarm_state();
 }
 
 void alarm_set_if(enum alarm_code code, const char *subject, bool has_cause)
 {
-    alarm_set(code, subject, has_cause ? default_alarm_level(code) : ALARM_NONE);
+    alarm_set_level(code, subject, has_cause ? default_alarm_level(code) : ALARM_NONE);
 }
 
-void alarm_set_only_for_subjects(enum alarm_code code, const char *const *subjects, size_t n)
+void alarm_replace_active_subjects(enum alarm_code code, const char *const *subjects, size_t n)
 {
     bool has_cause[SLOTS] = {0};
-    lock_state();
+    lock_alarm_state();
     struct alarm *all = state.codes[code].alarms;
     for (size_t i = 0; i < n; i++) {
         char word[ALARM_SUBJECT_SIZE];
         sanitise_alarm_subject(subjects[i], word);
         struct alarm *a = find_or_add_alarm(code, word);
         has_cause[a - all] = true;
-        log_alarm_transition(a, apply_cause_level(a, default_alarm_level(code)));
+        log_alarm_transition(a, report_alarm_cause_level(a, default_alarm_level(code)));
     }
     for (size_t i = 0; i < state.codes[code].n; i++)
-        if (!has_cause[i] && !all[i].is_relayed) (void)apply_cause_level(&all[i], ALARM_NONE);
-    unlock_state();
+        if (!has_cause[i] && !all[i].is_relayed)
+            (void)report_alarm_cause_level(&all[i], ALARM_NONE);
+    unlock_alarm_state();
 }
 
-/* --- reading the state ------------------------------------------------------------------------ */
+/* --- Listing and counting the active alarms --------------------------------------------------- */
 
 static int compare_alarms(const void *left, const void *right)
 {
@@ -257,12 +262,12 @@ static int compare_alarms(const void *left, const void *right)
 enum gz_err alarm_list_init(struct alarm_list *out)
 {
     size_t n = 0;
-    lock_state();
+    lock_alarm_state();
     for (size_t c = 0; c < ALARM_CODES; c++) n += state.codes[c].n;
     struct alarm *all = calloc(n + 1, sizeof *all);
     for (size_t c = 0, at = 0; all != NULL && c < ALARM_CODES; at += state.codes[c++].n)
         memcpy(all + at, state.codes[c].alarms, state.codes[c].n * sizeof *all);
-    unlock_state();
+    unlock_alarm_state();
     if (all == NULL) return GZ_MEMORY;
     qsort(all, n, sizeof *all, compare_alarms);
     *out = (struct alarm_list){n, all};
@@ -279,33 +284,33 @@ enum alarm_level alarm_cause_of(enum alarm_code code)
 {
     enum alarm_level level = ALARM_NONE;
     if (state.codes[code].n == 0) return level;
-    lock_state();
+    lock_alarm_state();
     for (size_t i = 0; i < state.codes[code].n; i++) {
         const struct alarm *a = &state.codes[code].alarms[i];
         if (!a->is_relayed && a->cause > level) level = a->cause;
     }
-    unlock_state();
+    unlock_alarm_state();
     return level;
 }
 
-struct alarm_counts alarm_counts_of(enum alarm_code code)
+struct alarm_transition_counts alarm_get_transition_counts(enum alarm_code code)
 {
-    lock_state();
-    const struct alarm_counts counts = state.codes[code].counts;
-    unlock_state();
+    lock_alarm_state();
+    const struct alarm_transition_counts counts = state.codes[code].counts;
+    unlock_alarm_state();
     return counts;
 }
 
-/* --- maintaining the state -------------------------------------------------------------------- */
+/* --- Expiring, acknowledging, restoring and importing alarms ---------------------------------- */
 
-void alarm_end_quiet_alarms(int64_t quiet_ms)
+void alarm_end_those_with_cause_gone(int64_t cause_gone_ms)
 {
-    const struct alarm_event tick = {.kind = ALARM_TICK, .quiet_ms = quiet_ms};
+    const struct alarm_event tick = {.kind = ALARM_TICK, .quiet_ms = cause_gone_ms};
     const uint64_t           withheld = log_withheld_count();
-    lock_state();
+    lock_alarm_state();
     if (withheld != state.withheld) {
         struct alarm *a = find_or_add_alarm(ALARM_SECRET_REFUSED, "log");
-        log_alarm_transition(a, apply_cause_level(a, default_alarm_level(a->code)));
+        log_alarm_transition(a, report_alarm_cause_level(a, default_alarm_level(a->code)));
     }
     state.withheld = withheld;
     for (enum alarm_code c = 0; c < ALARM_CODES; c++) {
@@ -315,83 +320,86 @@ void alarm_end_quiet_alarms(int64_t quiet_ms)
         remove_ended_alarms(c);
     }
     state.ticked = clock_now();
-    unlock_state();
+    unlock_alarm_state();
 }
 
-struct time alarm_last_expiry_check(void)
+struct time alarm_last_expiry_check_time(void)
 {
-    lock_state();
+    lock_alarm_state();
     const struct time ticked = state.ticked;
-    unlock_state();
+    unlock_alarm_state();
     return ticked;
 }
 
 enum gz_err alarm_mark_acknowledged(enum alarm_code code, const char *subject, const char *by)
 {
-    lock_state();
+    lock_alarm_state();
     struct alarm *a = find_alarm(code, subject);
     if (a != NULL)
         log_alarm_transition(
-            a, apply_alarm_event(a, (struct alarm_event){.kind = ALARM_NOTE, .by = by}));
+            a, apply_alarm_event(a, (struct alarm_event){.kind = ALARM_ACKNOWLEDGE, .by = by}));
     remove_ended_alarms(code);
-    unlock_state();
+    unlock_alarm_state();
     return a == NULL ? GZ_MISSING : GZ_OK;
 }
 
-void alarm_restore(const struct alarm *kept)
+void alarm_restore(const struct alarm *saved)
 {
-    struct alarm restored = *kept;
-    sanitise_alarm_subject(kept->subject, restored.subject);
-    if (!alarm_is_persistent(&restored)) return;
-    lock_state();
+    struct alarm restored = *saved;
+    sanitise_alarm_subject(saved->subject, restored.subject);
+    if (!alarm_survives_restart(&restored)) return;
+    lock_alarm_state();
     struct alarm *a = find_or_add_alarm(restored.code, restored.subject);
     *a = restored;
-    log_about(a, LOG_ALARM, "stands from before the start level=%s", alarm_level_name(a->level));
-    unlock_state();
+    log_alarm_message(a, LOG_ALARM, "stands from before the start level=%s",
+                      alarm_level_name(a->level));
+    unlock_alarm_state();
 }
 
-static bool is_listed(const struct alarm_list *list, const struct alarm *a)
+static bool is_alarm_in_list(const struct alarm_list *list, const struct alarm *a)
 {
     for (const struct alarm *b = list->alarms; b < list->alarms + list->n; b++)
         if (b->code == a->code && strcmp(b->subject, a->subject) == 0) return true;
     return false;
 }
 
-void alarm_import_from_peer(const struct alarm_list *theirs)
+void alarm_import_from_node_process(const struct alarm_list *peer_alarms)
 {
-    lock_state();
+    lock_alarm_state();
     for (size_t c = 0; c < ALARM_CODES; c++)
         for (size_t i = 0; i < state.codes[c].n; i++) {
             struct alarm *a = &state.codes[c].alarms[i];
-            if (a->is_relayed && !is_listed(theirs, a)) (void)apply_cause_level(a, ALARM_NONE);
+            if (a->is_relayed && !is_alarm_in_list(peer_alarms, a))
+                (void)report_alarm_cause_level(a, ALARM_NONE);
         }
-    for (const struct alarm *b = theirs->alarms; b < theirs->alarms + theirs->n; b++) {
+    for (const struct alarm *b = peer_alarms->alarms; b < peer_alarms->alarms + peer_alarms->n;
+         b++) {
         char word[ALARM_SUBJECT_SIZE];
         sanitise_alarm_subject(b->subject, word);
         struct alarm *a = find_or_add_alarm(b->code, word);
-        /* A fault that came and went between two polls of the node or witness must still start an
-         * alarm. */
+        /* Raise the alarm even if its cause appeared and vanished between two polls of the process
+         * that reported it. */
         const bool    is_new = a->level == ALARM_NONE;
         a->is_relayed |= is_new;
-        if (is_new) log_alarm_transition(a, apply_cause_level(a, b->level));
-        log_alarm_transition(a, apply_cause_level(a, b->cause));
+        if (is_new) log_alarm_transition(a, report_alarm_cause_level(a, b->level));
+        log_alarm_transition(a, report_alarm_cause_level(a, b->cause));
     }
-    unlock_state();
+    unlock_alarm_state();
 }
 
-void alarm_mark_has_evidence_files(enum alarm_code code)
+void alarm_mark_evidence_files_saved(enum alarm_code code)
 {
-    lock_state();
+    lock_alarm_state();
     for (size_t i = 0; i < state.codes[code].n; i++) {
-        state.wants_keeper |= !state.codes[code].alarms[i].has_evidence;
+        state.needs_save |= !state.codes[code].alarms[i].has_evidence;
         state.codes[code].alarms[i].has_evidence = true;
     }
-    unlock_state();
+    unlock_alarm_state();
 }
 
-void alarm_set_save_callback(void (*keep)(void))
+void alarm_set_save_callback(void (*save)(void))
 {
-    lock_state();
-    state.keep = keep;
-    unlock_state();
+    lock_alarm_state();
+    state.save = save;
+    unlock_alarm_state();
 }

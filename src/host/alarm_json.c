@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "base/text.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 
 json_t *alarm_encode(const struct alarm *a)
 {

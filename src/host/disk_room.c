@@ -8,7 +8,7 @@
 
 #include "base/text.h"
 #include "host/alarm.h"
-#include "host/metric.h"
+#include "host/metric_registry.h"
 
 static struct {
     pthread_mutex_t lock;
@@ -38,7 +38,7 @@ void disk_space_unwatch_all(void)
 
 /* GUZHENG_DISK_ENOUGH_MIB sets an amount of free space that raises no alarm. The demo and the tests
  * use it, because they need little space and may run on a nearly full disk. */
-static bool is_free_space_enough_by_env(uint64_t free_bytes)
+static bool exceeds_env_free_space_threshold(uint64_t free_bytes)
 {
     const char *text = getenv("GUZHENG_DISK_ENOUGH_MIB");
     uint64_t    mib = 0;
@@ -54,10 +54,10 @@ static enum alarm_level measure_disk(const char *name, const char *path)
     if (statvfs(path, &s) != 0) s = (struct statvfs){0};
     const uint64_t free_bytes = (uint64_t)s.f_bavail * s.f_frsize,
                    total_bytes = (uint64_t)s.f_blocks * s.f_frsize;
-    const enum alarm_level level = is_free_space_enough_by_env(free_bytes)
+    const enum alarm_level level = exceeds_env_free_space_threshold(free_bytes)
                                        ? ALARM_NONE
-                                       : metric_disk_level(free_bytes, total_bytes);
-    alarm_set(ALARM_DISK_FULL, name, level);
+                                       : metric_disk_space_alarm_level(free_bytes, total_bytes);
+    alarm_set_level(ALARM_DISK_FULL, name, level);
     if (total_bytes == 0) {
         metric_unset(METRIC_DISK_FREE_RATIO, name);
         metric_unset(METRIC_DISK_FREE_BYTES, name);
@@ -73,8 +73,8 @@ bool disk_would_be_full(const char *path, uint64_t bytes)
     struct statvfs s;
     if (statvfs(path, &s) != 0) return false;
     const uint64_t free_bytes = (uint64_t)s.f_bavail * s.f_frsize;
-    return metric_disk_level(free_bytes > bytes ? free_bytes - bytes : 0,
-                             (uint64_t)s.f_blocks * s.f_frsize) == ALARM_RED;
+    return metric_disk_space_alarm_level(free_bytes > bytes ? free_bytes - bytes : 0,
+                                         (uint64_t)s.f_blocks * s.f_frsize) == ALARM_RED;
 }
 
 void disk_space_measure_path(const char *name, const char *path)

@@ -1,13 +1,13 @@
 /* Monitors the free space on the disks that this process writes to. It sets the metrics and the
- * disk_full alarm, and decides whether intake may continue. Thread-safe. */
+ * disk_full alarm, and decides whether new records may still be accepted. Thread-safe. */
 #pragma once
 #include <stdbool.h>
 #include <stdint.h>
 
 enum { DISK_PLACES_MAX = 8 };
 
-/* Registers a folder or file that the process writes its data to. name is its configuration key.
- * Both strings must stay valid until disk_space_unwatch_all. */
+/* Adds a data folder or file to the paths whose free disk space is monitored. `name` is the setting
+ * that configures the path. Both strings must stay valid until disk_space_unwatch_all. */
 void disk_space_watch_path(const char *name, const char *path);
 void disk_space_unwatch_all(void);
 /* Measures all registered paths. Each file system is reported once, under its first registered
@@ -20,7 +20,7 @@ bool disk_has_room(void);
 /* Returns whether writing `bytes` more would leave the disk of `path` so full that its alarm
  * reaches the most severe (red) level. */
 bool disk_would_be_full(const char *path, uint64_t bytes);
-/* Updates the free-space alarm and metrics for a path whose being full must never stop the intake
- * of records. An example is the backup folder, which may be on another machine and slow to
- * respond. */
+/* Updates the free-space alarm and metrics for a path whose disk may fill up without stopping the
+ * server from accepting records. An example is the backup folder, which may be on another machine
+ * and slow to respond. */
 void disk_space_measure_path(const char *name, const char *path);

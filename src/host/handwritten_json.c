@@ -6,17 +6,17 @@
 #include "base/text.h"
 #include "host/error_text.h"
 #include "host/file.h"
-#include "host/json_line.h"
+#include "host/json_line_number.h"
 #include "host/saved_text.h"
 
 /* Returns the closing quote for an opening quote, or 0 if rune is not a quote. Microsoft Word turns
  * straight quotes into curly ones. */
 static uint32_t closing_quote_for(uint32_t rune)
 {
-    return rune == '"'                                  ? '"'
-           : rune == 0x201c || rune == 0x201d /* “ ” */ ? 0x201d
-           : rune == 0xff02 /* ＂ */                    ? 0xff02
-                                                        : 0;
+    return rune == '"'                                               ? '"'
+           : rune == 0x201c || rune == 0x201d /* curly quotes “ ” */ ? 0x201d
+           : rune == 0xff02 /* full-width quote ＂ */                ? 0xff02
+                                                                     : 0;
 }
 
 /* Maps a full-width character, Chinese punctuation mark or special space to ASCII. This is safe
@@ -34,7 +34,7 @@ static uint32_t ascii_equivalent(uint32_t rune)
     return rune;
 }
 
-static enum gz_err add_rune(uint32_t rune, struct buf *out)
+static enum gz_err append_rune_as_utf8(uint32_t rune, struct buf *out)
 {
     uint8_t      bytes[4];
     const size_t n = text_put_rune(rune, bytes);
@@ -42,16 +42,17 @@ static enum gz_err add_rune(uint32_t rune, struct buf *out)
 }
 
 /* Copies a JSON string to `out`, enclosed in ASCII quotes. *at moves from after the string's
- * opening quote to after its closing quote, `end`. */
-static enum gz_err add_text(struct bytes text, size_t *at, uint32_t end, struct buf *out)
+ * opening quote to after its closing quote, `closing_quote`. */
+static enum gz_err append_string_with_ascii_quotes(struct bytes text, size_t *at,
+                                                   uint32_t closing_quote, struct buf *out)
 {
     TRY(buf_add_byte(out, '"'));
     while (*at < text.n) {
         const uint32_t rune = text_next_rune(text, at);
-        if (rune == end) return buf_add_byte(out, '"');
+        if (rune == closing_quote) return buf_add_byte(out, '"');
         if (rune == '"') TRY(buf_add_byte(out, '\\'));
-        TRY(add_rune(rune, out));
-        if (rune == '\\' && *at < text.n) TRY(add_rune(text_next_rune(text, at), out));
+        TRY(append_rune_as_utf8(rune, out));
+        if (rune == '\\' && *at < text.n) TRY(append_rune_as_utf8(text_next_rune(text, at), out));
     }
     return GZ_OK;
 }
@@ -84,8 +85,8 @@ static enum gz_err repair_json(struct bytes text, struct buf *out)
         if (at == text.n) break;
         const uint32_t typed = text_next_rune(text, &at), end = closing_quote_for(typed);
         const uint32_t meant = ascii_equivalent(typed);
-        if (end != 0) TRY(add_text(text, &at, end, out));
-        else if (meant != ',' || !is_trailing_comma(text, at)) TRY(add_rune(meant, out));
+        if (end != 0) TRY(append_string_with_ascii_quotes(text, &at, end, out));
+        else if (meant != ',' || !is_trailing_comma(text, at)) TRY(append_rune_as_utf8(meant, out));
     }
     return GZ_OK;
 }
@@ -105,16 +106,16 @@ static const char *json_error_in_chinese(const json_error_t *at)
 enum gz_err handwritten_json_parse(const char *path, struct bytes text, json_t **out,
                                    struct buf *why)
 {
-    DEFER(buf_fini) struct buf held = {0}, mended = {0};
+    DEFER(buf_fini) struct buf utf8_buffer = {0}, repaired = {0};
     json_error_t               at;
-    const enum gz_err          e = saved_text(text, &held, &text);
+    const enum gz_err          e = saved_text(text, &utf8_buffer, &text);
     if (e == GZ_MALFORMED)
         TRY(buf_addf(why, "%s: 文件既不是 UTF-8 也不是 GB 18030：请另存为 UTF-8\n", path));
     TRY(e);
     *out = json_loadb((const char *)text.p, text.n, JSON_REJECT_DUPLICATES, &at);
     if (*out != NULL) return GZ_OK;
-    TRY(repair_json(text, &mended));
-    *out = json_loadb((const char *)mended.p, mended.n, JSON_REJECT_DUPLICATES, &at);
+    TRY(repair_json(text, &repaired));
+    *out = json_loadb((const char *)repaired.p, repaired.n, JSON_REJECT_DUPLICATES, &at);
     if (*out != NULL) return GZ_OK;
     return refusef(why, GZ_MALFORMED, "%s:%d: %s (%s)\n", path, at.line, json_error_in_chinese(&at),
                    at.text);
@@ -124,24 +125,24 @@ enum gz_err handwritten_json_read_file(const char *path, size_t max, json_t **ou
 {
     DEFER(buf_fini) struct buf text = {0};
     const enum gz_err          e = file_read(path, max, &text);
-    char                       words[ERROR_TEXT_SIZE];
-    if (e != GZ_OK) TRY(buf_addf(why, "%s: %s\n", path, error_text_of_file(e, max, words)));
+    char                       error_text[ERROR_TEXT_SIZE];
+    if (e != GZ_OK) TRY(buf_addf(why, "%s: %s\n", path, error_text_of_file(e, max, error_text)));
     TRY(e);
     return handwritten_json_parse(path, buf_bytes(&text), out, why);
 }
 
-/* --- line numbers in messages ----------------------------------------------------------------- */
+/* --- Adding line numbers to error messages about JSON fields ---------------------------------- */
 
 enum gz_err json_errors_add_line_numbers(const char *path, struct bytes text, struct bytes lines,
                                          struct buf *out)
 {
-    DEFER(buf_fini) struct buf held = {0}, mended = {0};
-    size_t                     told = 0;
-    if (saved_text(text, &held, &text) == GZ_OK) TRY(repair_json(text, &mended));
-    for (struct bytes line; bytes_take_line(&lines, &line); told++) {
+    DEFER(buf_fini) struct buf utf8_buffer = {0}, repaired = {0};
+    size_t                     errors_reported = 0;
+    if (saved_text(text, &utf8_buffer, &text) == GZ_OK) TRY(repair_json(text, &repaired));
+    for (struct bytes line; bytes_take_line(&lines, &line); errors_reported++) {
         const struct bytes member = bytes_slice(line, 0, bytes_find(line, ':'));
-        const unsigned     at = told < JSON_NUMBERED_ERRORS_MAX
-                                    ? json_field_line_number(buf_bytes(&mended), member)
+        const unsigned     at = errors_reported < JSON_NUMBERED_ERRORS_MAX
+                                    ? json_field_line_number(buf_bytes(&repaired), member)
                                     : 0;
         TRY(at == 0 ? buf_addf(out, "%s: ", path) : buf_addf(out, "%s:%u: ", path, at));
         TRY(buf_add(out, line));

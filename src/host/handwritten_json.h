@@ -1,4 +1,4 @@
-/* Parses hand-written JSON, such as settings, form answers and the values of a robot's flow. It
+/* Parses hand-written JSON, such as settings, form answers and input values for RPA scripts. It
  * accepts the encodings of saved_text.h. Outside strings, it converts full-width punctuation,
  * digits and spaces to ASCII. Use jansson directly for JSON that a program wrote. */
 #pragma once
@@ -14,7 +14,8 @@ enum gz_err handwritten_json_parse(const char *path, struct bytes text, json_t *
  * (GZ_MALFORMED) or a read error (GZ_MISSING, GZ_DENIED, GZ_IO or GZ_LIMIT). */
 enum gz_err handwritten_json_read_file(const char *path, size_t max, json_t **out, struct buf *why);
 
-/* The most messages that get a line number, because each lookup parses the text again. */
+/* The most JSON error messages that get a line number. The limit exists because each lookup parses
+ * the JSON again. */
 enum { JSON_NUMBERED_ERRORS_MAX = 100 };
 /* Prefixes messages about fields of the JSON text with the file and line: "branches/0/court: …"
  * becomes "path:line: branches/0/court: …". Only the first JSON_NUMBERED_ERRORS_MAX messages get a

@@ -25,4 +25,5 @@ enum gz_err http_exchange_begin(struct http_client *c, const struct http_client_
                                 struct http_exchange *x);
 /* Finishes the request and returns its response. code is curl's result for the transfer. */
 enum gz_err http_exchange_end(struct http_exchange *x, CURLcode code, struct http_answer *out);
-void        http_exchange_fini(struct http_exchange *x); /* Use with DEFER. */
+/* Releases the request's resources. Use with DEFER. */
+void        http_exchange_fini(struct http_exchange *x);

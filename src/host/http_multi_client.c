@@ -11,7 +11,7 @@ struct http_multi_client {
 struct pending_http_request {
     struct pending_http_request *next;
     struct http_client          *client;
-    struct http_exchange         x;
+    struct http_exchange         exchange;
     struct buf                   body;
     int64_t                      id;
 };
@@ -19,7 +19,7 @@ struct pending_http_request {
 static void pending_request_free(struct pending_http_request **s)
 {
     if (*s == NULL) return;
-    http_exchange_fini(&(*s)->x);
+    http_exchange_fini(&(*s)->exchange);
     http_client_free(&(*s)->client);
     buf_fini(&(*s)->body);
     free(*s);
@@ -42,12 +42,12 @@ enum gz_err http_multi_new(struct http_multi_client **out)
     return GZ_MEMORY;
 }
 
-static void take_out(struct http_multi_client *m, struct pending_http_request *s)
+static void remove_pending_request(struct http_multi_client *m, struct pending_http_request *s)
 {
     struct pending_http_request **at = &m->first;
     while (*at != s) at = &(*at)->next;
     *at = s->next;
-    (void)curl_multi_remove_handle(m->curl, s->x.curl);
+    (void)curl_multi_remove_handle(m->curl, s->exchange.curl);
 }
 
 void http_multi_free(struct http_multi_client **m)
@@ -55,7 +55,7 @@ void http_multi_free(struct http_multi_client **m)
     if (*m == NULL) return;
     while ((*m)->first != NULL) {
         struct pending_http_request *s = (*m)->first;
-        take_out(*m, s);
+        remove_pending_request(*m, s);
         pending_request_free(&s);
     }
     (void)curl_multi_cleanup((*m)->curl);
@@ -63,8 +63,8 @@ void http_multi_free(struct http_multi_client **m)
     *m = NULL;
 }
 
-/* Only queues the request; http_multi_next_finished drives the transfers. If a request finished
- * here, no event would wake http_multi_wait for it. */
+/* Only queues the request; http_multi_next_finished performs the transfers. A transfer must not
+ * start here: if it finished at once, no event would wake http_multi_wait. */
 enum gz_err http_multi_start_request(struct http_multi_client         *m,
                                      const struct http_client_request *r, int64_t id)
 {
@@ -75,29 +75,29 @@ enum gz_err http_multi_start_request(struct http_multi_client         *m,
     TRY(http_client_new(&s->client));
     TRY(buf_add(&s->body, r->body));
     own.body = buf_bytes(&s->body);
-    TRY(http_exchange_begin(s->client, &own, &s->x));
-    curl_easy_setopt(s->x.curl, CURLOPT_PRIVATE, s);
-    if (curl_multi_add_handle(m->curl, s->x.curl) != CURLM_OK) return GZ_MEMORY;
+    TRY(http_exchange_begin(s->client, &own, &s->exchange));
+    curl_easy_setopt(s->exchange.curl, CURLOPT_PRIVATE, s);
+    if (curl_multi_add_handle(m->curl, s->exchange.curl) != CURLM_OK) return GZ_MEMORY;
     s->next = m->first;
     m->first = s;
     s = NULL;
     return GZ_OK;
 }
 
-enum gz_err http_multi_next_finished(struct http_multi_client *m, int64_t *id, enum gz_err *how,
+enum gz_err http_multi_next_finished(struct http_multi_client *m, int64_t *id, enum gz_err *outcome,
                                      struct http_answer *out)
 {
     int            running = 0, left = 0;
-    const CURLMsg *news;
+    const CURLMsg *message;
     (void)curl_multi_perform(m->curl, &running);
-    while ((news = curl_multi_info_read(m->curl, &left)) != NULL) {
+    while ((message = curl_multi_info_read(m->curl, &left)) != NULL) {
         struct pending_http_request *s = NULL;
-        const CURLcode               code = news->data.result;
-        if (news->msg != CURLMSG_DONE) continue;
-        curl_easy_getinfo(news->easy_handle, CURLINFO_PRIVATE, &s);
+        const CURLcode               code = message->data.result;
+        if (message->msg != CURLMSG_DONE) continue;
+        curl_easy_getinfo(message->easy_handle, CURLINFO_PRIVATE, &s);
         *id = s->id;
-        *how = http_exchange_end(&s->x, code, out);
-        take_out(m, s);
+        *outcome = http_exchange_end(&s->exchange, code, out);
+        remove_pending_request(m, s);
         pending_request_free(&s);
         return GZ_OK;
     }

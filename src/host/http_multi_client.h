@@ -10,9 +10,9 @@ void        http_multi_free(struct http_multi_client **m); /* Aborts the request
  * that id with the response. Returns GZ_MALFORMED for invalid header lines. */
 enum gz_err http_multi_start_request(struct http_multi_client         *m,
                                      const struct http_client_request *r, int64_t id);
-/* Returns the next finished request: its id, its response, and in *how its outcome, such as GZ_IO
+/* Returns the id and response of the next finished request. *outcome is its result, such as GZ_IO
  * if the server did not respond. Returns GZ_MISSING if no request has finished. */
-enum gz_err http_multi_next_finished(struct http_multi_client *m, int64_t *id, enum gz_err *how,
+enum gz_err http_multi_next_finished(struct http_multi_client *m, int64_t *id, enum gz_err *outcome,
                                      struct http_answer *out);
 /* Waits until there is network activity, ms milliseconds pass, or http_multi_wake is called. */
 void        http_multi_wait(struct http_multi_client *m, int ms);

@@ -8,12 +8,14 @@
 
 enum {
     HTTP_GRACE_MS = 30000,
-    /* The slowest allowed transfer, in bytes per millisecond: 32 KB a second. */
+    /* The slowest allowed transfer rate of a request body or response, in bytes per millisecond: 32
+     * KB a second. */
     HTTP_PACE_BYTES = 32,
     /* The most bytes of request bodies that an Internet-facing server buffers in total. Other
      * servers use HTTP_KEPT_MAX. */
     HTTP_PUBLIC_KEPT_MAX = 16 * 1024 * 1024,
-    /* A body up to this size is always buffered, so that large bodies cannot block a sign-in. */
+    /* A request body up to this size is always accepted, so that other clients' large bodies cannot
+     * use up the buffer and block a sign-in. */
     HTTP_SMALL_BODY = 16 * 1024,
 };
 

@@ -1,7 +1,7 @@
-/* Signs and verifies HTTP requests, using the RFC 9421 profile of the courts' filing API. A
- * signature covers the method, the full URL and, if present, Content-Digest (RFC 9530),
- * Content-Type, Webhook-Id and Webhook-Timestamp. The URL is base + target. Both sides agree on
- * base ("https://court.example", no trailing slash). It is never read from Host, which gateways
+/* Signs and verifies HTTP requests under RFC 9421, as the API for filing lawsuits with courts
+ * requires. A signature covers the method, the full URL and, if present, Content-Digest (RFC 9530),
+ * Content-Type, Webhook-Id and Webhook-Timestamp. Both sides agree on the base URL
+ * ("https://court.example", no trailing slash). It is never read from Host, which gateways
  * rewrite. */
 #pragma once
 #include "base/date.h"
@@ -10,7 +10,7 @@
 #include "host/signer.h"
 
 enum {
-    /* A nonce's least length in characters, which must be from A-Z a-z 0-9 _ - */
+    /* The minimum length of a nonce. Its characters must be A-Z, a-z, 0-9, _ or -. */
     HTTP_NONCE_MIN = 16,
     HTTP_NONCE_MAX = 64,
     /* How far a signature's creation time may differ from the server's clock, in either
@@ -20,9 +20,9 @@ enum {
 };
 
 /* Writes and returns the keyid, "organisation+ID". */
-const char *http_keyid_write(const struct key *k, char out[HTTP_KEYID_MAX + 1]);
+const char *http_signature_format_keyid(const struct key *k, char out[HTTP_KEYID_MAX + 1]);
 
-/* --- signing ---------------------------------------------------------------------------------- */
+/* --- Signing an outgoing request -------------------------------------------------------------- */
 
 struct http_to_sign {
     const char  *method; /* Such as "GET". POST and PUT always have a body, possibly empty. */
@@ -36,7 +36,7 @@ struct http_to_sign {
     const char  *webhook_id;
     struct bytes body;
     int64_t      created_s; /* The current time, in Unix seconds. */
-    const char  *nonce;     /* NULL generates a fresh nonce, which every attempt needs. */
+    const char  *nonce;     /* If NULL, a fresh nonce is generated. Each attempt needs a new one. */
 };
 /* Appends the request's header lines, each ending in CRLF, for http_client_send. They include
  * Content-Type and Webhook-*, so that the sent values equal the signed ones. s must be a KEY_HTTP
@@ -45,7 +45,7 @@ struct http_to_sign {
 enum gz_err http_signature_make(struct signer *s, const struct http_to_sign *r,
                                 struct buf *headers);
 
-/* --- checking --------------------------------------------------------------------------------- */
+/* --- Verifying the signature of an incoming request ------------------------------------------- */
 
 /* The rules that a signed request must pass, in the order of checking. Each row is X(name, the
  * error code of the 401 response, the response's title). */
@@ -60,52 +60,54 @@ enum gz_err http_signature_make(struct signer *s, const struct http_to_sign *r,
     X(HTTP_SIGNATURE_NONCE, "nonce_reused", "随机串已使用过")                                      \
     X(HTTP_SIGNATURE_DIGEST, "content_digest", "正文与摘要不符")
 
-enum http_signature_rule {
+enum http_signature_check_rule {
 #define HTTP_SIGNATURE_ENUM(name, code, title) name,
     HTTP_SIGNATURE_TABLE(HTTP_SIGNATURE_ENUM)
 #undef HTTP_SIGNATURE_ENUM
 };
-const char *http_signature_error_code(enum http_signature_rule rule);
+const char *http_signature_error_code(enum http_signature_check_rule rule);
 
 /* A registered key, with the first and last date on which it is valid (Beijing time). */
-struct http_key {
+struct http_signing_key {
     struct key  key;
-    struct date first, last;
+    struct date valid_from, valid_until;
 };
 /* The settings and callbacks with which a server verifies request signatures. If a callback returns
  * an error that its comment does not list, the check ends with that error. */
 struct http_signature_verifier {
-    const char *base;
+    const char *base_url;
     int64_t     now_s;
     void       *ctx;
     /* Looks up a key by its id, "organisation+ID". Returns GZ_MISSING if none is registered. */
-    enum gz_err (*find_key)(void *ctx, struct bytes keyid, struct http_key *out);
+    enum gz_err (*find_key)(void *ctx, struct bytes keyid, struct http_signing_key *out);
     /* Stores the nonce until until_s (Unix seconds, inclusive), across restarts. GZ_CONFLICT: this
      * key has already used the nonce. Called only after the signature has verified. */
-    enum gz_err (*take_nonce)(void *ctx, struct bytes keyid, struct bytes nonce, int64_t until_s);
+    enum gz_err (*store_nonce)(void *ctx, struct bytes keyid, struct bytes nonce, int64_t until_s);
     /* Optionally verifies a signature in place of key_verify, for speed. May be NULL. */
     enum gz_err (*verify)(void *ctx, const struct key *key, struct bytes message,
                           const uint8_t signature[KEY_SIGNATURE_SIZE]);
     /* Returns why the key that was just looked up is blocked. If this callback is NULL, only the
      * key's validity dates are checked. */
-    enum http_key_block_reason (*find_bar)(void *ctx);
+    enum http_key_block_reason (*find_block_reason)(void *ctx);
 };
 struct http_signature_result {
-    enum http_signature_rule   rule; /* The first rule that failed, or HTTP_SIGNATURE_FITS. */
+    enum http_signature_check_rule
+        failed_rule; /* The first rule that failed, or HTTP_SIGNATURE_FITS. */
     /* Why the key is blocked, if the request was rejected although its signature is valid. */
-    enum http_key_block_reason bar;
+    enum http_key_block_reason block_reason;
     /* The explanation of a rejection, for the client. If the signature did not verify, it includes
      * the text that should have been signed. */
     struct buf                 detail;
-    struct key                 key; /* The signer's key. key.name is the organisation. */
+    /* The signer's public key. Its `name` is the signer's organisation. */
+    struct key                 key;
     /* The Content-Digest header, borrowed from the request. Its pointer is NULL if there is no
      * body. */
     struct bytes               digest;
 };
 void        http_signature_fini(struct http_signature_result *s);
 const char *http_signature_error_title(const struct http_signature_result *s);
-const char *http_signature_block_reason(
-    const struct http_signature_result *s); /* NULL if not blocked. */
+const char *http_signature_key_block_reason(
+    const struct http_signature_result *s); /* NULL if the signer's key is not blocked. */
 /* Verifies a request's signature, apart from the body's digest. Call it before reading the body. On
  * GZ_DENIED, *out says which rule failed. The caller frees *out in either case. */
 enum gz_err http_signature_check(const struct http_head               *head,

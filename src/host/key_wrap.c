@@ -20,16 +20,16 @@ static void free_public_key(EVP_PKEY **p)
     EVP_PKEY_free(*p);
 }
 
-static void free_context(EVP_PKEY_CTX **c)
+static void free_pkey_ctx(EVP_PKEY_CTX **c)
 {
     EVP_PKEY_CTX_free(*c);
 }
 
 static enum gz_err import_sm2_public_key(const struct key *k, EVP_PKEY **out)
 {
-    DEFER(free_context) EVP_PKEY_CTX *c = EVP_PKEY_CTX_new_from_name(NULL, "SM2", NULL);
-    char                              group[] = "SM2";
-    uint8_t                           point[KEY_PUBLIC_MAX];
+    DEFER(free_pkey_ctx) EVP_PKEY_CTX *c = EVP_PKEY_CTX_new_from_name(NULL, "SM2", NULL);
+    char                               group[] = "SM2";
+    uint8_t                            point[KEY_PUBLIC_MAX];
     memcpy(point, k->public_key, sizeof point);
     OSSL_PARAM params[] = {
         OSSL_PARAM_construct_utf8_string(OSSL_PKEY_PARAM_GROUP_NAME, group, 0),
@@ -47,7 +47,7 @@ enum gz_err key_wrap(const struct key *to, struct bytes secret, struct buf *out)
     assert(secret.n > 0 && secret.n <= KEY_WRAP_SECRET_MAX);
     if (to->purpose != KEY_BACKUP) return GZ_MALFORMED;
     TRY(import_sm2_public_key(to, &point));
-    DEFER(free_context) EVP_PKEY_CTX *c = EVP_PKEY_CTX_new_from_pkey(NULL, point, NULL);
+    DEFER(free_pkey_ctx) EVP_PKEY_CTX *c = EVP_PKEY_CTX_new_from_pkey(NULL, point, NULL);
     if (c == NULL || EVP_PKEY_encrypt_init(c) != 1 ||
         EVP_PKEY_encrypt(c, wrapped, &n, secret.p, secret.n) != 1)
         return GZ_MEMORY;
@@ -88,7 +88,8 @@ enum gz_err unwrap_key_open(const char *path, struct unwrap_key **out)
     return GZ_OK;
 }
 
-enum gz_err unwrap_key_of_scalar(const uint8_t scalar[UNWRAP_SCALAR_SIZE], struct unwrap_key **out)
+enum gz_err private_unwrap_key_from_scalar(const uint8_t       scalar[UNWRAP_SCALAR_SIZE],
+                                           struct unwrap_key **out)
 {
     /* Builds a DER ECPrivateKey (RFC 5915) on the SM2 curve. OpenSSL derives the public key. */
     const struct bytes head = BYTES_LIT("\x30\x31\x02\x01\x01\x04\x20");
@@ -124,9 +125,9 @@ bool unwrap_key_matches_public(const struct unwrap_key *k, const struct key *pub
 
 enum gz_err key_unwrap(const struct unwrap_key *k, struct bytes wrapped, uint8_t *secret, size_t n)
 {
-    DEFER(free_context) EVP_PKEY_CTX *c = EVP_PKEY_CTX_new_from_pkey(NULL, k->secret, NULL);
-    uint8_t                           plain[KEY_WRAP_MAX];
-    size_t                            plain_n = sizeof plain;
+    DEFER(free_pkey_ctx) EVP_PKEY_CTX *c = EVP_PKEY_CTX_new_from_pkey(NULL, k->secret, NULL);
+    uint8_t                            plain[KEY_WRAP_MAX];
+    size_t                             plain_n = sizeof plain;
     if (c == NULL || EVP_PKEY_decrypt_init(c) != 1) return GZ_MEMORY;
     if (wrapped.n == 0 || wrapped.n > KEY_WRAP_MAX) return GZ_MISMATCH;
     const bool is_open =

@@ -16,7 +16,8 @@ struct unwrap_key;
  * GZ_MALFORMED: it holds no SM2 private key. */
 enum gz_err unwrap_key_open(const char *path, struct unwrap_key **out);
 /* Builds a private key from its big-endian scalar. GZ_MALFORMED: the scalar is not a valid key. */
-enum gz_err unwrap_key_of_scalar(const uint8_t scalar[UNWRAP_SCALAR_SIZE], struct unwrap_key **out);
+enum gz_err private_unwrap_key_from_scalar(const uint8_t       scalar[UNWRAP_SCALAR_SIZE],
+                                           struct unwrap_key **out);
 void        unwrap_key_close(struct unwrap_key **k); /* Use with DEFER. */
 bool        unwrap_key_matches_public(const struct unwrap_key *k, const struct key *public_half);
 /* Decrypts a secret of exactly n bytes. GZ_MISMATCH: the ciphertext was altered, holds a secret of

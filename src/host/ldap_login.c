@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "base/wiped_buf.h"
-#include "compliance/account_step.h"
+#include "compliance/staff_account_state_machine.h"
 #include "host/file.h"
 #include "host/host.h"
 #include "host/timed_socket.h"
@@ -19,13 +19,13 @@ enum { SECRET_MAX = 2048, ROOTS_MAX = 4 * 1024 * 1024, OTHERS_MODE = 077, PORT_M
 #define SILENT      "无法连接或未按时响应：请检查目录服务器、防火墙和 ldap_url 中的端口"
 #define BAD_ROOTS   "ldap_roots 无法读取：请填写目录服务器的根证书文件 (PEM)"
 
-/* --- the settings ----------------------------------------------------------------------------- */
+/* --- validating the LDAP settings ------------------------------------------------------------- */
 
 /* Appends the pattern, with the name in place of each %s, and a NUL. A login name has no character
  * that is special in a filter or in a distinguished name, so nothing needs escaping. */
 static enum gz_err substitute_login_name(const char *pattern, const char *name, struct buf *out)
 {
-    assert(account_is_login_name(bytes_str(name)));
+    assert(account_is_valid_login_name(bytes_str(name)));
     for (const char *at; (at = strstr(pattern, "%s")) != NULL; pattern = at + 2)
         TRY(buf_addf(out, "%.*s%s", (int)(at - pattern), pattern, name));
     TRY(buf_add_str(out, pattern));
@@ -35,15 +35,16 @@ static enum gz_err substitute_login_name(const char *pattern, const char *name, 
 /* Reads the LDAP search account's password from the first line of a file. Returns an error message,
  * or NULL on success. The message does not quote the path, which may be the password itself,
  * entered by mistake. */
-static const char *read_search_password(const char *path, struct buf *kept, struct bytes *out)
+static const char *read_search_password(const char *path, struct buf *file_content,
+                                        struct bytes *out)
 {
     static const struct bytes byte_order_mark = BYTES_LIT("\xef\xbb\xbf");
     struct stat               s;
-    if (stat(path, &s) != 0 || file_read(path, SECRET_MAX, kept) != GZ_OK)
+    if (stat(path, &s) != 0 || file_read(path, SECRET_MAX, file_content) != GZ_OK)
         return "ldap_search_password_file 无法读取：请填写文件的路径，并检查其属主";
     if ((s.st_mode & OTHERS_MODE) != 0)
         return "ldap_search_password_file 可被其他用户读取：请对该文件执行 chmod 600";
-    struct bytes text = buf_bytes(kept);
+    struct bytes text = buf_bytes(file_content);
     if (bytes_starts(text, byte_order_mark)) text = bytes_slice(text, byte_order_mark.n, text.n);
     if (text.n > 0) text.n = bytes_find(text, '\n');
     if (bytes_ends(text, BYTES_LIT("\r"))) text.n--;
@@ -59,14 +60,14 @@ static bool is_distinguished_name(const char *text)
     return is_good && text[0] != 0;
 }
 
-static enum gz_err add_settings_error_if(bool is_wrong, const char *sentence, struct buf *defects)
+static enum gz_err add_settings_error_if(bool is_wrong, const char *message, struct buf *errors)
 {
-    return is_wrong ? buf_add_all(defects, sentence, "\n") : GZ_OK;
+    return is_wrong ? buf_add_all(errors, message, "\n") : GZ_OK;
 }
 
 /* Validates the pattern for a user's bind name. Besides a distinguished name, Active Directory
  * accepts the forms NAME@DOMAIN and DOMAIN\NAME. */
-static enum gz_err check_bind_name(const char *pattern, struct buf *defects)
+static enum gz_err validate_bind_name_pattern(const char *pattern, struct buf *defects)
 {
     DEFER(buf_fini) struct buf filled = {0};
     TRY(substitute_login_name(pattern, PROBED_NAME, &filled));
@@ -98,19 +99,20 @@ static enum gz_err check_search_settings(const struct ldap_settings *s, struct b
 enum gz_err ldap_settings_check(const struct ldap_settings *s, struct buf *defects)
 {
     DEFER(buf_fini) struct buf roots = {0};
-    const bool                 binds = s->bind_name[0] != 0;
+    const bool                 binds = s->bind_name_pattern[0] != 0;
     const bool                 searches = s->search_base[0] != 0 || s->search_filter[0] != 0 ||
                           s->search_user[0] != 0 || s->search_password_file[0] != 0;
-    const bool has_roots = file_read(s->roots, ROOTS_MAX, &roots) == GZ_OK &&
+    const bool has_roots = file_read(s->root_certs_file, ROOTS_MAX, &roots) == GZ_OK &&
                            buf_add_byte(&roots, 0) == GZ_OK &&
                            strstr((const char *)roots.p, "-----BEGIN CERTIFICATE-----") != NULL;
     TRY(add_settings_error_if(!has_roots, BAD_ROOTS, defects));
     if (binds != searches)
-        return binds ? check_bind_name(s->bind_name, defects) : check_search_settings(s, defects);
+        return binds ? validate_bind_name_pattern(s->bind_name_pattern, defects)
+                     : check_search_settings(s, defects);
     return buf_add_str(defects, "ldap_bind_name 与 ldap_search_ 各项须二选一：请只填写其中一种\n");
 }
 
-enum gz_err ldap_server_decode(const char *url, struct ldap_server *out)
+enum gz_err ldap_server_parse_url(const char *url, struct ldap_server *out)
 {
     LDAPURLDesc *d = NULL;
     if (strpbrk(url, "@?% ,") != NULL || ldap_url_parse(url, &d) != LDAP_URL_SUCCESS)
@@ -129,7 +131,7 @@ enum gz_err ldap_server_decode(const char *url, struct ldap_server *out)
     return is_good ? GZ_OK : GZ_MALFORMED;
 }
 
-/* --- the connection --------------------------------------------------------------------------- */
+/* --- opening a TLS connection to the LDAP server ---------------------------------------------- */
 
 struct ldap_connection {
     const struct ldap_settings *settings;
@@ -145,31 +147,31 @@ static void ldap_connection_fini(struct ldap_connection *l)
 
 /* Attaches a socket with a deadline to a custom I/O layer of libldap. The layer is needed because
  * libldap's own time limits cover neither a TLS handshake nor a half-sent response. */
-static int socket_layer_setup(Sockbuf_IO_Desc *layer, void *socket)
+static int set_up_ldap_io_layer(Sockbuf_IO_Desc *layer, void *socket)
 {
     layer->sbiod_pvt = socket;
     return 0;
 }
 
-static int socket_layer_control(Sockbuf_IO_Desc *layer, int option, void *argument)
+static int forward_ldap_io_control(Sockbuf_IO_Desc *layer, int option, void *argument)
 {
     return LBER_SBIOD_CTRL_NEXT(layer, option, argument);
 }
 
-static ber_slen_t socket_layer_read(Sockbuf_IO_Desc *layer, void *p, ber_len_t n)
+static ber_slen_t read_from_timed_socket(Sockbuf_IO_Desc *layer, void *p, ber_len_t n)
 {
     return timed_socket_read(layer->sbiod_pvt, p, n);
 }
 
-static ber_slen_t socket_layer_write(Sockbuf_IO_Desc *layer, void *p, ber_len_t n)
+static ber_slen_t write_to_timed_socket(Sockbuf_IO_Desc *layer, void *p, ber_len_t n)
 {
     return timed_socket_write(layer->sbiod_pvt, p, n);
 }
 
-static Sockbuf_IO timed_layer = {.sbi_setup = socket_layer_setup,
-                                 .sbi_ctrl = socket_layer_control,
-                                 .sbi_read = socket_layer_read,
-                                 .sbi_write = socket_layer_write};
+static Sockbuf_IO timed_layer = {.sbi_setup = set_up_ldap_io_layer,
+                                 .sbi_ctrl = forward_ldap_io_control,
+                                 .sbi_read = read_from_timed_socket,
+                                 .sbi_write = write_to_timed_socket};
 
 static enum gz_err fail_with_cause(const struct ldap_connection *l, enum gz_err e,
                                    const char *cause)
@@ -178,8 +180,8 @@ static enum gz_err fail_with_cause(const struct ldap_connection *l, enum gz_err 
     return e;
 }
 
-/* Reports a failed LDAP operation whose result is `code`. The operator's message is `cause`, unless
- * the server did not respond or referred to another server. */
+/* Reports a failed LDAP operation whose result is `code`. `cause` becomes the message for the
+ * operator, unless the server did not respond or sent a referral to another server. */
 static enum gz_err report_ldap_failure(const struct ldap_connection *l, int code, const char *cause)
 {
     if (l->socket.is_broken || code == LDAP_TIMEOUT || code == LDAP_SERVER_DOWN ||
@@ -224,7 +226,7 @@ static enum gz_err attach_socket_to_libldap(struct ldap_connection   *l,
         ldap_set_option(l->ld, LDAP_OPT_DEREF, &(int){LDAP_DEREF_NEVER}) != 0 ||
         ldap_set_option(l->ld, LDAP_OPT_X_TLS_REQUIRE_CERT, &(int){LDAP_OPT_X_TLS_HARD}) != 0 ||
         ldap_set_option(l->ld, LDAP_OPT_X_TLS_REQUIRE_SAN, &(int){LDAP_OPT_X_TLS_TRY}) != 0 ||
-        ldap_set_option(l->ld, LDAP_OPT_X_TLS_CACERTFILE, l->settings->roots) != 0)
+        ldap_set_option(l->ld, LDAP_OPT_X_TLS_CACERTFILE, l->settings->root_certs_file) != 0)
         return GZ_MEMORY;
     const bool has_context = ldap_set_option(l->ld, LDAP_OPT_X_TLS_NEWCTX, &(int){0}) == 0;
     return has_context ? GZ_OK : fail_with_cause(l, GZ_IO, BAD_ROOTS);
@@ -262,7 +264,7 @@ static enum gz_err open_ldap_connection(struct ldap_connection *l, const struct 
     return fail_with_cause(l, GZ_IO, "服务器的 TLS 版本过低：请为其启用 TLS 1.2 或 1.3");
 }
 
-/* --- binding and searching -------------------------------------------------------------------- */
+/* --- looking up a user and checking the password ---------------------------------------------- */
 
 /* Binds as `name` and returns libldap's result code. The password must not be empty, because a
  * server would accept that as an anonymous bind. */
@@ -274,7 +276,7 @@ static int bind_as(const struct ldap_connection *l, const char *name, struct byt
     return ldap_sasl_bind_s(l->ld, name, LDAP_SASL_SIMPLE, &secret, NULL, NULL, NULL);
 }
 
-static enum gz_err bind_search_user(const struct ldap_connection *l)
+static enum gz_err bind_as_search_account(const struct ldap_connection *l)
 {
     DEFER(wiped_buf_fini) struct buf kept = {0};
     struct bytes                     password;
@@ -304,7 +306,7 @@ static enum gz_err search_user_dn(const struct ldap_connection *l, const char *n
     DEFER(free_ldap_message) LDAPMessage *answer = NULL;
     char                                  none[] = LDAP_NO_ATTRS, *attributes[] = {none, NULL};
     TRY(substitute_login_name(l->settings->search_filter, name, &filter));
-    TRY(bind_search_user(l));
+    TRY(bind_as_search_account(l));
     set_remaining_timeout(l);
     const int code =
         ldap_search_ext_s(l->ld, l->settings->search_base, LDAP_SCOPE_SUBTREE,
@@ -324,15 +326,16 @@ static enum gz_err search_user_dn(const struct ldap_connection *l, const char *n
     return buf_add_byte(out, 0);
 }
 
-enum gz_err ldap_login_check(const struct ldap_settings *s, const struct ldap_server *server,
-                             const char *name, struct bytes password, const char **cause)
+enum gz_err ldap_login_verify_password(const struct ldap_settings *s,
+                                       const struct ldap_server *server, const char *name,
+                                       struct bytes password, const char **cause)
 {
     DEFER(ldap_connection_fini) struct ldap_connection l = {.settings = s, .cause = cause};
     DEFER(buf_fini) struct buf                         person = {0};
-    if (password.n == 0 || !account_is_login_name(bytes_str(name))) return GZ_DENIED;
+    if (password.n == 0 || !account_is_valid_login_name(bytes_str(name))) return GZ_DENIED;
     TRY(open_ldap_connection(&l, server));
-    TRY(s->bind_name[0] != 0 ? substitute_login_name(s->bind_name, name, &person)
-                             : search_user_dn(&l, name, &person));
+    TRY(s->bind_name_pattern[0] != 0 ? substitute_login_name(s->bind_name_pattern, name, &person)
+                                     : search_user_dn(&l, name, &person));
     const int code = bind_as(&l, (const char *)person.p, password);
     switch (code) {
     case LDAP_SUCCESS: return GZ_OK;
@@ -348,12 +351,13 @@ enum gz_err ldap_login_check(const struct ldap_settings *s, const struct ldap_se
     }
 }
 
-enum gz_err ldap_login_probe(const struct ldap_settings *s, const struct ldap_server *server,
-                             const char **cause)
+enum gz_err ldap_login_test_connection(const struct ldap_settings *s,
+                                       const struct ldap_server *server, const char **cause)
 {
     DEFER(ldap_connection_fini) struct ldap_connection l = {.settings = s, .cause = cause};
     DEFER(buf_fini) struct buf                         person = {0};
     TRY(open_ldap_connection(&l, server));
-    const enum gz_err e = s->bind_name[0] != 0 ? GZ_OK : search_user_dn(&l, PROBED_NAME, &person);
+    const enum gz_err e =
+        s->bind_name_pattern[0] != 0 ? GZ_OK : search_user_dn(&l, PROBED_NAME, &person);
     return e == GZ_DENIED ? GZ_OK : e;
 }

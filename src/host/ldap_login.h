@@ -7,13 +7,14 @@
 enum { LDAP_HOST_SIZE = 256, LDAP_PORT_SIZE = 8 };
 
 /* The settings for LDAP sign-in. The strings are borrowed, and "" if they are not set. A user is
- * identified either by the pattern bind_name or by the four search_* settings. In bind_name and
- * search_filter, each %s stands for the login name. */
+ * identified either by `bind_name_pattern` or by the four search_* settings. In that pattern and in
+ * `search_filter`, each %s stands for the login name. */
 struct ldap_settings {
-    const char *roots; /* A PEM file of the trusted root certificates. */
-    const char *bind_name;
+    const char *root_certs_file; /* A PEM file of the trusted root certificates. */
+    const char *bind_name_pattern;
     const char *search_base, *search_filter, *search_user;
-    /* Every check rereads this file, so a new password needs no restart. */
+    /* The file with the LDAP search account's password. It is reread at every login, so a new
+     * password needs no restart. */
     const char *search_password_file;
     /* The time limit for a whole check, except the lookup of the host name. */
     int64_t     timeout_ms;
@@ -27,16 +28,17 @@ struct ldap_server {
     bool uses_start_tls;
 };
 /* Reads ldaps://HOST[:PORT], or ldap://HOST[:PORT] for StartTLS. GZ_MALFORMED: anything else. */
-enum gz_err ldap_server_decode(const char *url, struct ldap_server *out);
+enum gz_err ldap_server_parse_url(const char *url, struct ldap_server *out);
 
-/* ldap_login_check and ldap_login_probe return GZ_BUSY if the server does not answer, and GZ_IO if
- * it cannot be used with these settings. *cause is then a constant sentence for the operator, with
- * the remedy. */
+/* ldap_login_verify_password and ldap_login_test_connection return GZ_BUSY if the server does not
+ * answer, and GZ_IO if it cannot be used with these settings. *cause is then a constant sentence
+ * for the operator, with the remedy. */
 
 /* Checks a user's password at the server. Returns GZ_DENIED if the password is wrong or empty, the
  * name is not a login name, or the directory does not have exactly one such person. */
-enum gz_err ldap_login_check(const struct ldap_settings *s, const struct ldap_server *server,
-                             const char *name, struct bytes password, const char **cause);
+enum gz_err ldap_login_verify_password(const struct ldap_settings *s,
+                                       const struct ldap_server *server, const char *name,
+                                       struct bytes password, const char **cause);
 /* Tests the server and the settings by running those steps of a sign-in that need no user. */
-enum gz_err ldap_login_probe(const struct ldap_settings *s, const struct ldap_server *server,
-                             const char **cause);
+enum gz_err ldap_login_test_connection(const struct ldap_settings *s,
+                                       const struct ldap_server *server, const char **cause);

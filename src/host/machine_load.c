@@ -6,14 +6,14 @@
 #include <string.h>
 
 #include "base/bytes.h"
-#include "compliance/metric_rule.h"
+#include "compliance/metric_alarm_thresholds.h"
 
 enum { LINE_SIZE = 2048, KIB = 1024, MILLION = 1000 * 1000 };
 /* Stands for a number that could not be read, and for the kernel's "max" and -1, which mean no
  * limit. */
 #define UNKNOWN UINT64_MAX
 
-/* --- The kernel's text files ------------------------------------------------------------------ */
+/* --- reading the text files in /proc and the cgroup folders ----------------------------------- */
 
 static FILE *open_kernel_file(const char *folder, const char *name)
 {
@@ -27,8 +27,8 @@ static void close_kernel_file(FILE **f)
 }
 
 /* Returns the rest of the first line that begins with `key`, without leading blanks, or "". */
-static char *read_keyed_line(const char *folder, const char *name, const char *key,
-                             char line[LINE_SIZE])
+static char *read_kernel_file_value(const char *folder, const char *name, const char *key,
+                                    char line[LINE_SIZE])
 {
     DEFER(close_kernel_file) FILE *f = open_kernel_file(folder, name);
     const size_t                   n = strlen(key);
@@ -39,7 +39,7 @@ static char *read_keyed_line(const char *folder, const char *name, const char *k
 }
 
 /* Reads the number at *text, and moves *text past it and the character that follows. */
-static uint64_t take_kernel_number(char **text)
+static uint64_t consume_decimal_number(char **text)
 {
     if (**text < '0' || **text > '9') return UNKNOWN;
     const uint64_t n = strtoull(*text, text, 10);
@@ -47,14 +47,14 @@ static uint64_t take_kernel_number(char **text)
     return n;
 }
 
-static uint64_t read_keyed_number(const char *folder, const char *name, const char *key)
+static uint64_t read_kernel_file_number(const char *folder, const char *file_name, const char *key)
 {
     char  line[LINE_SIZE];
-    char *text = read_keyed_line(folder, name, key, line);
-    return take_kernel_number(&text);
+    char *text = read_kernel_file_value(folder, file_name, key, line);
+    return consume_decimal_number(&text);
 }
 
-/* --- Finding a cgroup ------------------------------------------------------------------------- */
+/* --- finding the cgroup of this process ------------------------------------------------------- */
 
 struct cgroup {
     bool   is_v1;
@@ -62,7 +62,7 @@ struct cgroup {
     char   folder[PATH_MAX];
 };
 
-static bool lists_controller(const char *list, const char *controller)
+static bool list_has_cgroup_controller(const char *list, const char *controller)
 {
     const size_t n = strlen(controller);
     for (const char *at = list; (at = strstr(at, controller)) != NULL; at += n)
@@ -84,7 +84,7 @@ static bool read_cgroup_path(const char *root, const char *controller, bool *is_
         (void)strsep(&rest, ":");
         const char *controllers = strsep(&rest, ":");
         if (rest == NULL) continue;
-        *is_v1 = lists_controller(controllers, controller);
+        *is_v1 = list_has_cgroup_controller(controllers, controller);
         if (*is_v1 || controllers[0] == 0)
             (void)snprintf(path, LINE_SIZE, "%s", strsep(&rest, "\n"));
     }
@@ -103,7 +103,8 @@ static bool find_cgroup(const char *root, const char *controller, struct cgroup 
         if (tail == NULL || sscanf(line, "%*s %*s %*s %511s %511s", top, mount) != 2 ||
             sscanf(tail, " - %15s %*s %255s", type, options) != 2)
             continue;
-        if (out->is_v1 ? !lists_controller(options, controller) : strcmp(type, "cgroup2") != 0)
+        if (out->is_v1 ? !list_has_cgroup_controller(options, controller)
+                       : strcmp(type, "cgroup2") != 0)
             continue;
         const size_t top_n = strcmp(top, "/") == 0 ? 0 : strlen(top);
         const char  *below = strncmp(path, top, top_n) == 0 ? path + top_n : "";
@@ -121,9 +122,9 @@ static bool move_to_parent_cgroup(struct cgroup *g)
     return slash != NULL;
 }
 
-/* --- Memory ----------------------------------------------------------------------------------- */
+/* --- measuring memory use --------------------------------------------------------------------- */
 
-static void add_memory_limit(uint64_t limit, uint64_t used, struct machine_load *load)
+static void apply_memory_limit_if_tighter(uint64_t limit, uint64_t used, struct machine_load *load)
 {
     if (used > limit) used = limit;
     const int64_t ppm = metric_share_ppm(used, limit), available = (int64_t)(limit - used);
@@ -132,10 +133,10 @@ static void add_memory_limit(uint64_t limit, uint64_t used, struct machine_load 
         load->memory_available_bytes = available;
 }
 
-static const struct memory_files {
-    /* `limits` and `usage` are file names in a cgroup's folder. `caches` are keys in its
+static const struct cgroup_memory_file_names {
+    /* `limits` and `usage` are file names in a cgroup's folder. `cache_stat_keys` are keys in its
      * memory.stat. */
-    const char *limits[2], *usage, *caches[3];
+    const char *limits[2], *usage, *cache_stat_keys[3];
 } memory_v1 = {{"memory.limit_in_bytes"},
                "memory.usage_in_bytes",
                {"total_active_file ", "total_inactive_file "}},
@@ -145,55 +146,57 @@ static const struct memory_files {
 
 static void read_cgroup_memory(const struct cgroup *g, struct machine_load *load)
 {
-    const struct memory_files *files = g->is_v1 ? &memory_v1 : &memory_v2;
-    uint64_t                   limit = UNKNOWN;
+    const struct cgroup_memory_file_names *files = g->is_v1 ? &memory_v1 : &memory_v2;
+    uint64_t                               limit = UNKNOWN;
     for (size_t i = 0; i < COUNT_OF(files->limits) && files->limits[i] != NULL; i++) {
-        const uint64_t bytes = read_keyed_number(g->folder, files->limits[i], "");
+        const uint64_t bytes = read_kernel_file_number(g->folder, files->limits[i], "");
         if (bytes < limit) limit = bytes;
     }
     /* Without a memory limit, cgroup v1 reports nearly INT64_MAX. */
     if (limit > INT64_MAX / 2) return;
-    uint64_t used = read_keyed_number(g->folder, files->usage, "");
+    uint64_t used = read_kernel_file_number(g->folder, files->usage, "");
     if (used == UNKNOWN) return;
-    for (size_t i = 0; i < COUNT_OF(files->caches) && files->caches[i] != NULL; i++) {
-        const uint64_t cache = read_keyed_number(g->folder, "memory.stat", files->caches[i]);
+    for (size_t i = 0; i < COUNT_OF(files->cache_stat_keys) && files->cache_stat_keys[i] != NULL;
+         i++) {
+        const uint64_t cache =
+            read_kernel_file_number(g->folder, "memory.stat", files->cache_stat_keys[i]);
         if (cache != UNKNOWN) used -= cache < used ? cache : used;
     }
-    add_memory_limit(limit, used, load);
+    apply_memory_limit_if_tighter(limit, used, load);
 }
 
 static void read_memory_load(const char *root, struct machine_load *load)
 {
-    const uint64_t total_kib = read_keyed_number(root, "proc/meminfo", "MemTotal:");
-    const uint64_t available_kib = read_keyed_number(root, "proc/meminfo", "MemAvailable:");
-    const uint64_t resident_kib = read_keyed_number(root, "proc/self/status", "VmRSS:");
+    const uint64_t total_kib = read_kernel_file_number(root, "proc/meminfo", "MemTotal:");
+    const uint64_t available_kib = read_kernel_file_number(root, "proc/meminfo", "MemAvailable:");
+    const uint64_t resident_kib = read_kernel_file_number(root, "proc/self/status", "VmRSS:");
     struct cgroup  g;
     if (resident_kib != UNKNOWN) load->resident_bytes = (int64_t)resident_kib * KIB;
     if (total_kib != UNKNOWN && available_kib <= total_kib)
-        add_memory_limit(total_kib * KIB, (total_kib - available_kib) * KIB, load);
+        apply_memory_limit_if_tighter(total_kib * KIB, (total_kib - available_kib) * KIB, load);
     for (bool more = find_cgroup(root, "memory", &g); more; more = move_to_parent_cgroup(&g))
         read_cgroup_memory(&g, load);
 }
 
-/* --- Processors ------------------------------------------------------------------------------- */
+/* --- measuring CPU use ------------------------------------------------------------------------ */
 
 /* Returns true if `processor` is in a CPU list such as "0-3,8". */
-static bool lists_processor(char *list, uint64_t processor)
+static bool cpu_list_contains(char *list, uint64_t processor)
 {
-    for (uint64_t first; (first = take_kernel_number(&list)) != UNKNOWN;) {
-        const uint64_t last = list[-1] == '-' ? take_kernel_number(&list) : first;
+    for (uint64_t first; (first = consume_decimal_number(&list)) != UNKNOWN;) {
+        const uint64_t last = list[-1] == '-' ? consume_decimal_number(&list) : first;
         if (processor >= first && processor <= last) return true;
     }
     return false;
 }
 
-static void add_processor_ticks(char *columns, struct machine_load *load)
+static void add_proc_stat_ticks(char *columns, struct machine_load *load)
 {
     /* Which columns of /proc/stat count as busy time: the columns are user, nice, system, idle,
      * iowait, irq, softirq and steal. */
     static const bool is_busy[] = {true, false, true, false, false, true, true, true};
     for (size_t i = 0; i < COUNT_OF(is_busy); i++) {
-        const uint64_t ticks = take_kernel_number(&columns);
+        const uint64_t ticks = consume_decimal_number(&columns);
         if (ticks == UNKNOWN) return;
         load->all_ticks += ticks;
         if (is_busy[i]) load->busy_ticks += ticks;
@@ -206,37 +209,39 @@ static void read_processor_ticks(const char *root, struct machine_load *load)
 {
     DEFER(close_kernel_file) FILE *f = open_kernel_file(root, "proc/stat");
     char                           status[LINE_SIZE], line[LINE_SIZE];
-    char *allowed = read_keyed_line(root, "proc/self/status", "Cpus_allowed_list:", status);
+    char *allowed = read_kernel_file_value(root, "proc/self/status", "Cpus_allowed_list:", status);
     while (f != NULL && fgets(line, sizeof line, f) != NULL && strncmp(line, "cpu", 3) == 0) {
         char *columns = line + 3;
-        if (lists_processor(allowed, take_kernel_number(&columns)))
-            add_processor_ticks(columns, load);
+        if (cpu_list_contains(allowed, consume_decimal_number(&columns)))
+            add_proc_stat_ticks(columns, load);
     }
     if (load->all_ticks == 0)
-        add_processor_ticks(read_keyed_line(root, "proc/stat", "cpu ", line), load);
+        add_proc_stat_ticks(read_kernel_file_value(root, "proc/stat", "cpu ", line), load);
 }
 
-static struct cpu_quota read_quota_v2(const struct cgroup *g)
+static struct cpu_quota read_cgroup_v2_cpu_quota(const struct cgroup *g)
 {
     char             line[LINE_SIZE];
-    char            *text = read_keyed_line(g->folder, "cpu.max", "", line);
-    struct cpu_quota q = {.quota_us = take_kernel_number(&text)};
+    char            *text = read_kernel_file_value(g->folder, "cpu.max", "", line);
+    struct cpu_quota q = {.quota_us = consume_decimal_number(&text)};
     if (q.quota_us == UNKNOWN) return q;
-    q.period_us = take_kernel_number(&text);
-    q.used_us = read_keyed_number(g->folder, "cpu.stat", "usage_usec ");
+    q.period_us = consume_decimal_number(&text);
+    q.used_us = read_kernel_file_number(g->folder, "cpu.stat", "usage_usec ");
     return q;
 }
 
-/* Reads a CPU quota under cgroup v1. The usage comes from `account`, the cgroup of the cpuacct
- * controller, which may have its own mount. */
-static struct cpu_quota read_quota_v1(const struct cgroup *g, const struct cgroup *account)
+/* Reads a CPU quota under cgroup v1. The usage comes from `cpuacct_cgroup`, the cgroup of the
+ * cpuacct controller, which may have its own mount. */
+static struct cpu_quota read_cgroup_v1_cpu_quota(const struct cgroup *g,
+                                                 const struct cgroup *cpuacct_cgroup)
 {
-    struct cpu_quota q = {.quota_us = read_keyed_number(g->folder, "cpu.cfs_quota_us", "")};
+    struct cpu_quota q = {.quota_us = read_kernel_file_number(g->folder, "cpu.cfs_quota_us", "")};
     if (q.quota_us == UNKNOWN) return q;
-    const bool is_same = strcmp(g->folder + g->mount_n, account->folder + account->mount_n) == 0;
+    const bool is_same =
+        strcmp(g->folder + g->mount_n, cpuacct_cgroup->folder + cpuacct_cgroup->mount_n) == 0;
     const uint64_t used_ns =
-        is_same ? read_keyed_number(account->folder, "cpuacct.usage", "") : UNKNOWN;
-    q.period_us = read_keyed_number(g->folder, "cpu.cfs_period_us", "");
+        is_same ? read_kernel_file_number(cpuacct_cgroup->folder, "cpuacct.usage", "") : UNKNOWN;
+    q.period_us = read_kernel_file_number(g->folder, "cpu.cfs_period_us", "");
     q.used_us = used_ns == UNKNOWN ? UNKNOWN : used_ns / 1000;
     return q;
 }
@@ -247,7 +252,8 @@ static void read_cpu_quotas(const char *root, struct machine_load *load)
     if (!find_cgroup(root, "cpu", &g) || (g.is_v1 && !find_cgroup(root, "cpuacct", &account)))
         return;
     do {
-        const struct cpu_quota q = g.is_v1 ? read_quota_v1(&g, &account) : read_quota_v2(&g);
+        const struct cpu_quota q =
+            g.is_v1 ? read_cgroup_v1_cpu_quota(&g, &account) : read_cgroup_v2_cpu_quota(&g);
         if (q.quota_us != UNKNOWN && q.period_us != UNKNOWN && q.period_us > 0 &&
             q.used_us != UNKNOWN)
             load->quotas[load->quotas_n++] = q;
@@ -264,16 +270,16 @@ void machine_load_read(const char *root, struct machine_load *out)
     read_cpu_quotas(root, out);
 }
 
-int64_t machine_load_cpu_ppm(const struct machine_load *before, const struct machine_load *now,
-                             int64_t elapsed_ms)
+int64_t machine_load_compute_cpu_ppm(const struct machine_load *before,
+                                     const struct machine_load *now, int64_t elapsed_ms)
 {
     int64_t highest = -1;
     if (before->all_ticks > 0 && now->all_ticks > before->all_ticks &&
         now->busy_ticks >= before->busy_ticks)
         highest = metric_share_ppm(now->busy_ticks - before->busy_ticks,
                                    now->all_ticks - before->all_ticks);
-    /* The CPU quotas of two readings are compared only if they are equally many, which they are not
-     * after a quota was set or lifted. */
+    /* Skips the CPU quotas if their number changed between the two readings, which happens when a
+     * quota is set or lifted. */
     for (size_t i = 0; before->quotas_n == now->quotas_n && i < now->quotas_n; i++) {
         const struct cpu_quota *q = &now->quotas[i];
         if (q->used_us < before->quotas[i].used_us) continue;

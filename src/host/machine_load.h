@@ -9,14 +9,15 @@
 enum { MACHINE_QUOTAS_MAX = 8 };
 
 struct machine_load {
-    /* The highest share in use (in parts per million) and the fewest free bytes among all memory
-     * limits; -1 if unknown. The file cache counts as free, because a backup fills it and the
-     * kernel gives it back on demand. */
+    /* Memory use under the tightest limit: the highest used share (parts per million) and the
+     * fewest free bytes; -1 if unknown. The file cache counts as free, because a backup fills it
+     * and the kernel releases it on demand. */
     int64_t  memory_used_ppm, memory_available_bytes;
     /* This process's resident memory; -1 if unknown. */
     int64_t  resident_bytes;
     /* The clock ticks since boot of the processors that this process may run on. Time stolen by a
-     * hypervisor counts as busy. Tasks of low priority do not, because they give way. */
+     * hypervisor counts as busy. Time used by low-priority (nice) tasks does not, because they
+     * yield. */
     uint64_t busy_ticks, all_ticks;
     size_t   quotas_n;
     struct cpu_quota {
@@ -29,5 +30,5 @@ struct machine_load {
 void    machine_load_read(const char *root, struct machine_load *out);
 /* Returns the CPU use between two readings in parts per million, or -1 if it is unknown. The result
  * is the highest of the processors' busy share and the used share of each cgroup quota. */
-int64_t machine_load_cpu_ppm(const struct machine_load *before, const struct machine_load *now,
-                             int64_t elapsed_ms);
+int64_t machine_load_compute_cpu_ppm(const struct machine_load *before,
+                                     const struct machine_load *now, int64_t elapsed_ms);

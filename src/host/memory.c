@@ -4,15 +4,15 @@
 #include <string.h>
 #include <sys/mman.h>
 
-/* malloc maps a block of OWN_MAPPING bytes or more separately, and trims a heap whose free end
- * exceeds FREE_END_MAX. Cairo copies a 2.3 MB font twice for each PDF, so both thresholds exceed
- * that size. Mapping fresh pages for those copies would cost an eighth of the time that drafting a
- * suit's documents takes. */
+/* The thresholds at which malloc uses mmap for a block (OWN_MAPPING) and returns a heap's free end
+ * to the system (FREE_END_MAX). Both exceed the 2.3 MB font that Cairo copies twice for each PDF.
+ * With lower values, mapping fresh pages for those copies would take an eighth of the time for
+ * generating a suit's documents. */
 enum { OWN_MAPPING = 3 * 1024 * 1024, FREE_END_MAX = 4 * 1024 * 1024 };
 
-/* Fixes malloc's mmap and trim thresholds. Otherwise glibc raises them as large blocks are freed,
- * up to 32 and 64 MiB. malloc_trim cannot make up for that, because it does not shrink a thread's
- * heap. */
+/* Sets malloc's mmap and trim thresholds to constant values. Otherwise glibc raises them, up to 32
+ * and 64 MiB, as large blocks are freed. Calling malloc_trim would not help, because it does not
+ * shrink a thread's heap. */
 void memory_keep_little(void)
 {
     (void)mallopt(M_MMAP_THRESHOLD, OWN_MAPPING);

@@ -19,13 +19,13 @@ struct nonce_set {
 };
 /* The nonces of one period of NONCE_KEPT_S seconds. The file holds the period's number and then the
  * digests, each as eight big-endian bytes. */
-struct nonce_period {
-    uint64_t         number, file_size;
+struct nonces_of_period {
+    uint64_t         period_number, file_size;
     int              fd;
     struct nonce_set set;
 };
 struct nonce_store {
-    struct nonce_period periods[2];
+    struct nonces_of_period alternating_periods[2];
 };
 
 static uint64_t *find_nonce_slot(const struct nonce_set *s, uint64_t digest)
@@ -59,7 +59,7 @@ static enum gz_err add_to_nonce_set(struct nonce_set *s, uint64_t digest)
     return GZ_OK;
 }
 
-static enum gz_err append_u64_to_nonce_file(struct nonce_period *p, uint64_t word)
+static enum gz_err append_u64_to_nonce_file(struct nonces_of_period *p, uint64_t word)
 {
     uint8_t bytes[NONCE_WORD];
     write_be64(bytes, word);
@@ -68,7 +68,8 @@ static enum gz_err append_u64_to_nonce_file(struct nonce_period *p, uint64_t wor
     return GZ_OK;
 }
 
-static enum gz_err load_nonce_period(const char *folder, const char *name, struct nonce_period *p)
+static enum gz_err load_nonces_of_period(const char *folder, const char *name,
+                                         struct nonces_of_period *p)
 {
     DEFER(buf_fini) struct buf content = {0};
     char                       path[PATH_MAX];
@@ -76,7 +77,7 @@ static enum gz_err load_nonce_period(const char *folder, const char *name, struc
     TRY(file_open(path, O_RDWR | O_CREAT, NONCE_FILE_MODE, &p->fd));
     TRY(file_read(path, INT_MAX, &content));
     p->file_size = content.n - content.n % NONCE_WORD;
-    if (p->file_size > 0) p->number = read_be64(content.p);
+    if (p->file_size > 0) p->period_number = read_be64(content.p);
     for (size_t at = NONCE_WORD; at < p->file_size; at += NONCE_WORD)
         TRY(add_to_nonce_set(&p->set, read_be64(content.p + at)));
     return GZ_OK;
@@ -86,9 +87,9 @@ enum gz_err nonce_store_open(const char *folder, struct nonce_store **out)
 {
     DEFER(nonce_store_close) struct nonce_store *s = calloc(1, sizeof *s);
     if (s == NULL) return GZ_MEMORY;
-    s->periods[0].fd = s->periods[1].fd = -1;
-    TRY(load_nonce_period(folder, "nonces-0", &s->periods[0]));
-    TRY(load_nonce_period(folder, "nonces-1", &s->periods[1]));
+    s->alternating_periods[0].fd = s->alternating_periods[1].fd = -1;
+    TRY(load_nonces_of_period(folder, "nonces-0", &s->alternating_periods[0]));
+    TRY(load_nonces_of_period(folder, "nonces-1", &s->alternating_periods[1]));
     *out = s;
     s = NULL;
     return GZ_OK;
@@ -97,9 +98,9 @@ enum gz_err nonce_store_open(const char *folder, struct nonce_store **out)
 void nonce_store_close(struct nonce_store **store)
 {
     struct nonce_store *s = *store;
-    for (size_t i = 0; s != NULL && i < COUNT_OF(s->periods); i++) {
-        file_close(&s->periods[i].fd);
-        free(s->periods[i].set.slots);
+    for (size_t i = 0; s != NULL && i < COUNT_OF(s->alternating_periods); i++) {
+        file_close(&s->alternating_periods[i].fd);
+        free(s->alternating_periods[i].set.slots);
     }
     free(s);
     *store = NULL;
@@ -117,8 +118,8 @@ uint64_t nonce_digest(struct bytes keyid, struct bytes nonce)
 
 bool nonce_store_has(const struct nonce_store *s, uint64_t digest)
 {
-    for (size_t i = 0; i < COUNT_OF(s->periods); i++) {
-        const struct nonce_set *set = &s->periods[i].set;
+    for (size_t i = 0; i < COUNT_OF(s->alternating_periods); i++) {
+        const struct nonce_set *set = &s->alternating_periods[i].set;
         if (set->slots != NULL && *find_nonce_slot(set, digest) != 0) return true;
     }
     return false;
@@ -126,14 +127,14 @@ bool nonce_store_has(const struct nonce_store *s, uint64_t digest)
 
 enum gz_err nonce_store_add(struct nonce_store *s, uint64_t digest, int64_t now_s)
 {
-    const uint64_t       number = (uint64_t)now_s / NONCE_KEPT_S;
-    struct nonce_period *p = &s->periods[number % COUNT_OF(s->periods)];
-    if (p->number != number) {
+    const uint64_t           number = (uint64_t)now_s / NONCE_KEPT_S;
+    struct nonces_of_period *p = &s->alternating_periods[number % COUNT_OF(s->alternating_periods)];
+    if (p->period_number != number) {
         TRY(file_truncate(p->fd, 0));
         free(p->set.slots);
-        *p = (struct nonce_period){.fd = p->fd};
+        *p = (struct nonces_of_period){.fd = p->fd};
         TRY(append_u64_to_nonce_file(p, number));
-        p->number = number;
+        p->period_number = number;
     }
     TRY(append_u64_to_nonce_file(p, digest));
     return add_to_nonce_set(&p->set, digest);

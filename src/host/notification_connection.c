@@ -8,13 +8,13 @@
 
 enum { MESSAGE_CONNECT_MS = 10 * 1000, LOOPBACK_NET = 127 };
 
-static bool url_has_part(CURLU *url, CURLUPart which, const char *wanted)
+static bool url_has_part(CURLU *url, CURLUPart which, const char *expected_value)
 {
     char      *part = NULL;
-    const bool has = curl_url_get(url, which, &part, 0) == CURLUE_OK &&
-                     (wanted == NULL || strcmp(part, wanted) == 0);
+    const bool is_match = curl_url_get(url, which, &part, 0) == CURLUE_OK &&
+                          (expected_value == NULL || strcmp(part, expected_value) == 0);
     curl_free(part);
-    return has;
+    return is_match;
 }
 
 static bool url_is_local(CURLU *url)
@@ -44,7 +44,7 @@ static int abort_transfer_on_shutdown(void *ctx, curl_off_t down_total, curl_off
 {
     const struct notification_connection *l = ctx;
     (void)down_total, (void)down, (void)up_total, (void)up;
-    return l->is_ending != NULL && *l->is_ending;
+    return l->is_shutting_down != NULL && *l->is_shutting_down;
 }
 
 /* Returns the system's CA bundle, or NULL for libcurl's default. The release archive ships Debian's
@@ -71,7 +71,7 @@ enum gz_err notification_curl_open(const struct notification_connection *l, cons
     curl_easy_setopt(curl, CURLOPT_NOPROGRESS, 0L);
     curl_easy_setopt(curl, CURLOPT_XFERINFOFUNCTION, abort_transfer_on_shutdown);
     curl_easy_setopt(curl, CURLOPT_XFERINFODATA, l);
-    const char *roots = l->roots[0] != 0 ? l->roots : find_system_ca_bundle();
+    const char *roots = l->root_certs_file[0] != 0 ? l->root_certs_file : find_system_ca_bundle();
     if (roots != NULL) curl_easy_setopt(curl, CURLOPT_CAINFO, roots);
     *out = curl;
     return GZ_OK;
@@ -83,7 +83,7 @@ void notification_curl_close(CURL **curl)
     *curl = NULL;
 }
 
-void notification_slist_free(struct curl_slist **list)
+void notification_free_curl_list(struct curl_slist **list)
 {
     curl_slist_free_all(*list);
     *list = NULL;
@@ -104,7 +104,7 @@ static const char *advice_for_curl_error(CURLcode code)
     }
 }
 
-enum gz_err notification_explain_error(CURLcode code, struct buf *why)
+enum gz_err notification_explain_curl_error(CURLcode code, struct buf *why)
 {
     if (code == CURLE_OK) return GZ_OK;
     if (code == CURLE_ABORTED_BY_CALLBACK) return GZ_BUSY;

@@ -8,9 +8,9 @@
 enum { MESSAGE_WITHIN_MS = 30 * 1000 };
 
 struct notification_connection {
-    const char         *url;
-    const char         *roots;     /* A PEM file of root certificates. "" means the system's. */
-    const _Atomic bool *is_ending; /* Aborts the transfer when set. May be NULL. */
+    const char *url;
+    const char *root_certs_file; /* A PEM file of root certificates. "" means the system's. */
+    const _Atomic bool *is_shutting_down; /* Aborts the transfer when set. May be NULL. */
 };
 
 enum notification_host_kind {
@@ -24,8 +24,8 @@ enum notification_host_kind notification_classify_host(const char *url, const ch
  * schemes, such as "http,https". */
 enum gz_err notification_curl_open(const struct notification_connection *l, const char *protocols,
                                    CURL **out);
-void        notification_curl_close(CURL **curl);              /* Use with DEFER. */
-void        notification_slist_free(struct curl_slist **list); /* Use with DEFER. */
+void        notification_curl_close(CURL **curl);                  /* Use with DEFER. */
+void        notification_free_curl_list(struct curl_slist **list); /* Use with DEFER. */
 /* Converts curl's result to an error code. GZ_BUSY: the transfer was aborted. GZ_IO: any other
  * failure, and *why gives the operator its cause and remedy. *why never quotes the server. */
-enum gz_err notification_explain_error(CURLcode code, struct buf *why);
+enum gz_err notification_explain_curl_error(CURLcode code, struct buf *why);

@@ -46,10 +46,11 @@ static size_t file_name_to_utf8(struct bytes name, char out[PATH_TEXT_NAME_SIZE]
     return is_read ? n : escape_invalid_utf8(name, out);
 }
 
-/* Copies at most `room` bytes without splitting a UTF-8 character. Returns the number copied. */
-static size_t add_whole_characters(struct bytes text, char *out, size_t room)
+/* Copies at most `max_bytes` bytes without splitting a UTF-8 character. Returns the number copied.
+ */
+static size_t copy_truncated_utf8(struct bytes text, char *out, size_t max_bytes)
 {
-    size_t n = text.n < room ? text.n : room;
+    size_t n = text.n < max_bytes ? text.n : max_bytes;
     while (n < text.n && n > 0 && (text.p[n] & 0xc0) == 0x80) n--;
     if (n > 0) memcpy(out, text.p, n);
     return n;
@@ -66,7 +67,7 @@ const char *path_text(const char *path, char *out, size_t size)
             text_is_utf8(name)
                 ? name
                 : (struct bytes){(const uint8_t *)read, file_name_to_utf8(name, read)};
-        const size_t added = add_whole_characters(text, out + n, size - 1 - n);
+        const size_t added = copy_truncated_utf8(text, out + n, size - 1 - n);
         n += added;
         if (added < text.n || slash == rest.n || n == size - 1) break;
         out[n++] = '/';

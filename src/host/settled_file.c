@@ -42,7 +42,7 @@ static enum file_writer_state detect_open_writers(int fd)
 /* Returns whether the file has been unchanged for SETTLED_AFTER_MS by the system clock. A network
  * share uses its own clock, so a timestamp in the future counts as old, to avoid waiting
  * forever. */
-static bool is_long_unchanged(int fd)
+static bool has_file_stopped_changing(int fd)
 {
     struct stat       s;
     const struct time now = clock_now();
@@ -56,7 +56,7 @@ bool file_is_settled(int fd)
     const enum file_writer_state who = detect_open_writers(fd);
     if (who != WRITERS_UNKNOWN) return who == WRITERS_NONE;
     const int64_t end = clock_monotonic_ms() + SETTLED_WAIT_MAX_MS;
-    while (!is_long_unchanged(fd)) {
+    while (!has_file_stopped_changing(fd)) {
         if (clock_monotonic_ms() > end) return false;
         (void)nanosleep(&(struct timespec){0, STEP_MS * 1000000L}, NULL);
     }

@@ -47,8 +47,8 @@ enum gz_err timed_socket_open(const char *host, const char *port, int64_t timeou
     for (const struct addrinfo *a = found; a != NULL && fd < 0; a = a->ai_next) {
         /* If the host has another address, this attempt gets only half of the remaining time, so
          * that an unresponsive address leaves time for the next one. */
-        const int64_t half_way_ms = (clock_monotonic_ms() + deadline_ms) / 2;
-        fd = connect_address(a, a->ai_next == NULL ? deadline_ms : half_way_ms);
+        const int64_t midpoint_ms = (clock_monotonic_ms() + deadline_ms) / 2;
+        fd = connect_address(a, a->ai_next == NULL ? deadline_ms : midpoint_ms);
     }
     freeaddrinfo(found);
     if (fd < 0) return GZ_BUSY;

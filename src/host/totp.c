@@ -31,14 +31,14 @@ enum totp_verdict totp_check(const struct totp_secret *secret, struct bytes code
 {
     enum totp_verdict verdict = TOTP_WRONG;
     uint32_t          number = 0;
-    if (code.n != TOTP_DIGITS) return TOTP_FORM;
+    if (code.n != TOTP_DIGITS) return TOTP_MALFORMED;
     for (size_t i = 0; i < code.n; i++) {
-        if (code.p[i] < '0' || code.p[i] > '9') return TOTP_FORM;
+        if (code.p[i] < '0' || code.p[i] > '9') return TOTP_MALFORMED;
         number = number * 10 + (uint32_t)(code.p[i] - '0');
     }
     for (int64_t step = now.s / TOTP_STEP_S - 1; step <= now.s / TOTP_STEP_S + 1; step++) {
         if (!is_code_of_step(secret, step, number)) continue;
-        verdict = TOTP_USED;
+        verdict = TOTP_ALREADY_USED;
         if (step <= *last_step) continue;
         *last_step = step;
         return TOTP_GOOD;

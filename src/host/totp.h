@@ -11,7 +11,7 @@ struct totp_secret {
 void        totp_secret_encode(const struct totp_secret *secret, char out[TOTP_TEXT_SIZE]);
 enum gz_err totp_secret_decode(struct bytes text, struct totp_secret *out);
 
-enum totp_verdict { TOTP_GOOD, TOTP_FORM, TOTP_WRONG, TOTP_USED };
+enum totp_verdict { TOTP_GOOD, TOTP_MALFORMED, TOTP_WRONG, TOTP_ALREADY_USED };
 /* Accepts the code of the current or an adjacent time step, and advances *last_step to that step.
  * The step must be later than *last_step, so that no code is used twice. */
 enum totp_verdict totp_check(const struct totp_secret *secret, struct bytes code, struct time now,

@@ -4,10 +4,10 @@
 
 #include "base/err.h"
 
-static inline void turn_give(pthread_mutex_t **turn) /* Use with DEFER. */
+static inline void unlock_mutex_on_scope_exit(pthread_mutex_t **mutex) /* Use with DEFER. */
 {
-    pthread_mutex_unlock(*turn);
+    pthread_mutex_unlock(*mutex);
 }
 #define TURN_TAKE(mutex)                                                                           \
-    DEFER(turn_give) pthread_mutex_t *turn_ = &(mutex);                                            \
+    DEFER(unlock_mutex_on_scope_exit) pthread_mutex_t *turn_ = &(mutex);                           \
     pthread_mutex_lock(turn_)

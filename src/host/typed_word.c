@@ -26,7 +26,7 @@ static uint8_t to_lower_ascii_letter(uint8_t c)
 }
 
 /* Returns the next character in lower case, skipping "-" and "_". Returns 0 at the end. */
-static uint8_t next_significant_letter(struct bytes text, size_t *at)
+static uint8_t next_letter_skipping_separators(struct bytes text, size_t *at)
 {
     while (*at < text.n && (text.p[*at] == '-' || text.p[*at] == '_')) ++*at;
     return *at < text.n ? to_lower_ascii_letter(text.p[(*at)++]) : 0;
@@ -39,8 +39,8 @@ bool typed_is_word(struct bytes text, const char *word)
     size_t             a = 0, b = 0;
     if (typed.n == 0 || wanted.n == 0) return typed.n == wanted.n;
     for (;;) {
-        const uint8_t x = next_significant_letter(typed, &a),
-                      y = next_significant_letter(wanted, &b);
+        const uint8_t x = next_letter_skipping_separators(typed, &a),
+                      y = next_letter_skipping_separators(wanted, &b);
         if (x != y) return false;
         if (x == 0) return true;
     }
@@ -48,11 +48,11 @@ bool typed_is_word(struct bytes text, const char *word)
 
 bool typed_truth(struct bytes text, bool *out)
 {
-    static const char *const words[][2] = {
+    static const char *const boolean_spellings[][2] = {
         {"false", "true"}, {"no", "yes"}, {"off", "on"}, {"否", "是"}};
-    for (size_t i = 0; i < COUNT_OF(words); i++)
+    for (size_t i = 0; i < COUNT_OF(boolean_spellings); i++)
         for (size_t k = 0; k < 2; k++)
-            if (typed_is_word(text, words[i][k])) {
+            if (typed_is_word(text, boolean_spellings[i][k])) {
                 *out = k == 1;
                 return true;
             }

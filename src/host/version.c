@@ -3,22 +3,22 @@
 #include <stdio.h>
 #include <string.h>
 
-static struct version own = {.number = "0.0.0"};
+static struct build_version own = {.number = "0.0.0"};
 
 /* Parses the version that follows VERSION_MARK in an executable's bytes. This can fail, because
  * every executable also contains the bare marker, as the string that version_find_in_executable
  * searches for. */
-static bool parse_version_after_marker(struct bytes behind, struct version *out)
+static bool parse_version_after_marker(struct bytes after_marker, struct build_version *out)
 {
-    char           text[sizeof *out] = "";
-    struct version found = {0};
-    memcpy(text, behind.p, behind.n < sizeof text ? behind.n : sizeof text - 1);
+    char                 text[sizeof *out] = "";
+    struct build_version found = {0};
+    memcpy(text, after_marker.p, after_marker.n < sizeof text ? after_marker.n : sizeof text - 1);
     if (sscanf(text, "%23[0-9.] %23[0-9a-z+]", found.number, found.commit) != 2) return false;
     *out = found;
     return true;
 }
 
-bool version_find_in_executable(struct bytes program, struct version *out)
+bool version_find_in_executable(struct bytes program, struct build_version *out)
 {
     const size_t mark_n = strlen(VERSION_MARK);
     for (const uint8_t *at; (at = memmem(program.p, program.n, VERSION_MARK, mark_n)) != NULL;) {
@@ -33,7 +33,7 @@ void version_adopt(const char *marked)
     (void)version_find_in_executable(bytes_str(marked), &own);
 }
 
-const struct version *version_own(void)
+const struct build_version *version_own(void)
 {
     return &own;
 }

@@ -12,10 +12,11 @@ static const char page_blank[] = "此处有网页专用的空格：请改成英�
 /* Characters that a Chinese input method produces, each with its ASCII replacement and a hint for
  * the user. */
 static const struct chinese_punctuation {
-    const char     *typed, *meant;
-    /* The lowest repair level at which this character is replaced inside YAML brackets. */
-    enum yaml_marks from;
-    const char     *says;
+    const char     *typed, *ascii;
+    /* This character is replaced inside YAML brackets only if the caller asks for at least this
+     * level of repair. */
+    enum yaml_marks min_repair_level;
+    const char     *hint;
 } typed_marks[] = {
     {":\u00a0", ": ", YAML_MARKS_COLONS, page_blank},
     {":　", ": ", YAML_MARKS_COLONS, wide_blank},
@@ -65,7 +66,7 @@ static size_t whitespace_byte_length(struct bytes at, unsigned *width)
     return 0;
 }
 
-static bool ends_or_is_blank(struct bytes line, size_t at)
+static bool is_line_end_or_whitespace_at(struct bytes line, size_t at)
 {
     unsigned width;
     return at >= line.n || whitespace_byte_length(bytes_slice(line, at, line.n), &width) > 0;
@@ -74,18 +75,21 @@ static bool ends_or_is_blank(struct bytes line, size_t at)
 /* --- tracking open brackets, quotes and block scalars ----------------------------------------- */
 
 struct yaml_value_scanner {
-    unsigned depth; /* The nesting depth of brackets. */
-    uint8_t  quote; /* The open quote, ' or ", or 0. */
-    uint8_t  last;  /* The last non-space byte. 0 at the start of a value. */
-    bool     is_block;
-    unsigned column; /* The column of the last key. Deeper lines continue its block scalar. */
+    unsigned bracket_depth; /* The nesting depth of brackets. */
+    uint8_t  quote;         /* The open quote, ' or ", or 0. */
+    uint8_t  last_byte;     /* The last non-space byte. 0 at the start of a value. */
+    bool     is_block_scalar;
+    /* The column of the last YAML key. Lines that are indented further belong to its multi-line
+     * text. */
+    unsigned key_column;
 };
 
 /* Scans one byte of a value. Returns false if a comment starts there. */
-static bool scan_byte(struct yaml_value_scanner *s, struct bytes line, size_t *i)
+static bool scan_yaml_value_byte(struct yaml_value_scanner *s, struct bytes line, size_t *i)
 {
     const uint8_t c = line.p[*i];
-    const bool    begins = s->last == 0 || (s->depth > 0 && strchr("[{,:", s->last) != NULL);
+    const bool    begins =
+        s->last_byte == 0 || (s->bracket_depth > 0 && strchr("[{,:", s->last_byte) != NULL);
     if (s->quote != 0) {
         const bool is_doubled =
             c == '\'' && s->quote == c && *i + 1 < line.n && line.p[*i + 1] == c;
@@ -95,36 +99,38 @@ static bool scan_byte(struct yaml_value_scanner *s, struct bytes line, size_t *i
         return false;
     } else if (begins && (c == '\'' || c == '"')) {
         s->quote = c;
-    } else if ((c == '[' || c == '{') && (begins || s->depth > 0)) {
-        s->depth++;
-    } else if ((c == ']' || c == '}') && s->depth > 0) {
-        s->depth--;
+    } else if ((c == '[' || c == '{') && (begins || s->bracket_depth > 0)) {
+        s->bracket_depth++;
+    } else if ((c == ']' || c == '}') && s->bracket_depth > 0) {
+        s->bracket_depth--;
     }
-    if (c != ' ' && c != '\t') s->last = c;
+    if (c != ' ' && c != '\t') s->last_byte = c;
     return true;
 }
 
-static void scan_value(struct yaml_value_scanner *s, struct bytes line, size_t from)
+static void scan_yaml_value(struct yaml_value_scanner *s, struct bytes line, size_t from)
 {
-    if (from < line.n && s->depth == 0 && s->quote == 0) {
-        s->is_block = line.p[from] == '|' || line.p[from] == '>';
-        s->last = 0;
+    if (from < line.n && s->bracket_depth == 0 && s->quote == 0) {
+        s->is_block_scalar = line.p[from] == '|' || line.p[from] == '>';
+        s->last_byte = 0;
     }
-    for (size_t i = from; i < line.n && !s->is_block && scan_byte(s, line, &i); i++) continue;
+    for (size_t i = from; i < line.n && !s->is_block_scalar && scan_yaml_value_byte(s, line, &i);
+         i++)
+        continue;
 }
 
-/* --- lines ------------------------------------------------------------------------------------ */
+/* --- parsing a YAML line ---------------------------------------------------------------------- */
 
-enum yaml_line_kind { LINE_OTHER, LINE_KEYED, LINE_LIKE_KEYED };
+enum yaml_line_kind { LINE_OTHER, LINE_MAP_ENTRY, LINE_MISTYPED_MAP_ENTRY };
 
 struct yaml_source_line {
-    struct bytes        text; /* Without the line ending. */
-    enum yaml_line_kind sort;
+    struct bytes        text; /* The line's text, without the line ending. */
+    enum yaml_line_kind kind;
     /* The columns of the content and of the first dash (COLUMNS_MAX if there is no dash). */
-    unsigned            column, dash;
-    size_t              front; /* The length in bytes of the leading spaces and dashes. */
+    unsigned            column, dash_column;
+    size_t              indent_length; /* The length in bytes of the leading spaces and dashes. */
     size_t              colon, colon_n;
-    bool                has_blanks, has_tab, is_sure;
+    bool                has_blanks, has_tab, is_confirmed_entry;
 
     struct yaml_widths widths;
 };
@@ -141,28 +147,28 @@ static size_t indent_whitespace_length(const struct yaml_source_line *l, struct 
 }
 
 /* Reads a line's prefix: the indentation and any list dashes. */
-static void read_line_prefix(struct yaml_source_line *l)
+static void parse_indent_and_list_dashes(struct yaml_source_line *l)
 {
     const struct bytes wide = BYTES_LIT("－");
-    l->dash = COLUMNS_MAX;
-    for (size_t n = 0; l->front < l->text.n; l->front += n) {
-        const struct bytes rest = bytes_slice(l->text, l->front, l->text.n);
+    l->dash_column = COLUMNS_MAX;
+    for (size_t n = 0; l->indent_length < l->text.n; l->indent_length += n) {
+        const struct bytes rest = bytes_slice(l->text, l->indent_length, l->text.n);
         unsigned           width = 1;
         n = indent_whitespace_length(l, rest, &width);
-        if (n > 0 && l->dash == COLUMNS_MAX) {
+        if (n > 0 && l->dash_column == COLUMNS_MAX) {
             l->has_tab |= *rest.p == '\t';
             l->has_blanks |= *rest.p != '\t';
         }
         if (n == 0) {
             n = *rest.p == '-' ? 1 : bytes_starts(rest, wide) ? wide.n : 0;
-            if (n == 0 || !ends_or_is_blank(rest, n)) return;
-            if (l->dash == COLUMNS_MAX) l->dash = l->column;
+            if (n == 0 || !is_line_end_or_whitespace_at(rest, n)) return;
+            if (l->dash_column == COLUMNS_MAX) l->dash_column = l->column;
         }
         l->column += width;
     }
 }
 
-static size_t skip_quoted(struct bytes line, size_t at)
+static size_t skip_quoted_string(struct bytes line, size_t at)
 {
     const uint8_t quote = line.p[at];
     if (quote != '\'' && quote != '"') return at;
@@ -170,20 +176,20 @@ static size_t skip_quoted(struct bytes line, size_t at)
     return at + n + 2 < line.n ? at + n + 2 : line.n;
 }
 
-/* Finds the colon between key and value. A colon followed by a space always counts (LINE_KEYED).
- * Otherwise the first full-width colon, or colon without a space, is a candidate (LINE_LIKE_KEYED),
- * unless the line looks like a sentence or a URL. */
+/* Finds the colon between a YAML line's key and value. A colon followed by a space makes the line a
+ * map entry. Otherwise the first full-width colon, or colon without a space, marks a possibly
+ * mistyped entry, unless the line looks like a sentence or a URL. */
 static void find_key_colon(struct yaml_source_line *l)
 {
     static const char *const ends[] = {"。", "，", "、", "；", "！", "？", "“"};
     const struct bytes       line = l->text;
     size_t                   like = 0, like_n = 0;
     bool                     is_key = true, has_letter = false;
-    for (size_t i = skip_quoted(line, l->front); i < line.n; i++) {
+    for (size_t i = skip_quoted_string(line, l->indent_length); i < line.n; i++) {
         const struct bytes rest = bytes_slice(line, i, line.n);
-        if (*rest.p == '#' && i > 0 && ends_or_is_blank(line, i - 1)) break;
-        if (*rest.p == ':' && ends_or_is_blank(line, i + 1)) {
-            l->sort = LINE_KEYED;
+        if (*rest.p == '#' && i > 0 && is_line_end_or_whitespace_at(line, i - 1)) break;
+        if (*rest.p == ':' && is_line_end_or_whitespace_at(line, i + 1)) {
+            l->kind = LINE_MAP_ENTRY;
             l->colon = i;
             l->colon_n = 1;
             return;
@@ -192,14 +198,14 @@ static void find_key_colon(struct yaml_source_line *l)
             if (bytes_starts(rest, bytes_str(ends[k]))) is_key = false;
         const size_t n = bytes_starts(rest, BYTES_LIT("：")) ? 3 : *rest.p == ':' ? 1 : 0;
         if (n == 1 && (rest.n < 2 || rest.p[1] == '/' || !has_letter)) is_key = false;
-        if (n > 0 && is_key && like_n == 0 && i > l->front) {
+        if (n > 0 && is_key && like_n == 0 && i > l->indent_length) {
             like = i;
             like_n = n;
         }
         has_letter |= *rest.p > '9';
     }
     if (like_n == 0) return;
-    l->sort = LINE_LIKE_KEYED;
+    l->kind = LINE_MISTYPED_MAP_ENTRY;
     l->colon = like;
     l->colon_n = like_n;
 }
@@ -207,69 +213,74 @@ static void find_key_colon(struct yaml_source_line *l)
 static struct yaml_source_line parse_yaml_source_line(struct bytes text, struct yaml_widths widths,
                                                       struct yaml_value_scanner *s)
 {
-    struct yaml_source_line l = {.text = text, .dash = COLUMNS_MAX, .widths = widths};
-    const bool              is_inside = s->depth > 0 || s->quote != 0;
+    struct yaml_source_line l = {.text = text, .dash_column = COLUMNS_MAX, .widths = widths};
+    const bool              is_inside = s->bracket_depth > 0 || s->quote != 0;
     if (text.n > 0 && text.p[text.n - 1] == '\r') l.text.n--;
-    if (!is_inside) read_line_prefix(&l);
-    if (s->is_block && (l.front == l.text.n || l.column > s->column)) return l;
-    s->is_block = false;
-    if (is_inside) scan_value(s, l.text, 0);
-    if (is_inside || l.front == l.text.n || strchr("#[{&*!%", l.text.p[l.front]) != NULL) return l;
+    if (!is_inside) parse_indent_and_list_dashes(&l);
+    if (s->is_block_scalar && (l.indent_length == l.text.n || l.column > s->key_column)) return l;
+    s->is_block_scalar = false;
+    if (is_inside) scan_yaml_value(s, l.text, 0);
+    if (is_inside || l.indent_length == l.text.n ||
+        strchr("#[{&*!%", l.text.p[l.indent_length]) != NULL)
+        return l;
     find_key_colon(&l);
-    s->column = l.dash < l.column ? l.dash : l.column;
+    s->key_column = l.dash_column < l.column ? l.dash_column : l.column;
     size_t value = l.colon + l.colon_n;
     while (value < l.text.n && l.text.p[value] == ' ') value++;
-    if (l.sort != LINE_OTHER) scan_value(s, l.text, value);
+    if (l.kind != LINE_OTHER) scan_yaml_value(s, l.text, value);
     return l;
 }
 
-/* --- neighbours ------------------------------------------------------------------------------- */
+/* --- classifying a line by its neighbouring lines --------------------------------------------- */
 
-/* For each indentation column, whether the last map entry and the last list item there looked like
- * "key: value", counting only blocks that are still open. The lines are scanned once downwards and
- * once upwards. */
-struct sibling_line_kinds {
+/* For each indentation level, whether the last line and the last list item at that level looked
+ * like "key: value". A level is forgotten when its YAML block ends. The file is scanned once
+ * downwards and once upwards. */
+struct yaml_sibling_line_kinds {
     enum yaml_line_kind members[COLUMNS_MAX], items[COLUMNS_MAX];
 };
 
-static void reset_deeper_indent_levels(struct sibling_line_kinds *n, unsigned from)
+static void reset_deeper_indent_levels(struct yaml_sibling_line_kinds *siblings,
+                                       unsigned                        from_column)
 {
-    for (unsigned i = from; i < COLUMNS_MAX; i++) n->members[i] = n->items[i] = LINE_OTHER;
+    for (unsigned i = from_column; i < COLUMNS_MAX; i++)
+        siblings->members[i] = siblings->items[i] = LINE_OTHER;
 }
 
-/* Confirms that a line which looks like a mistyped "key: value" is a map entry, by setting its
- * is_sure. The line must be at the top level, have sibling entries, or begin a list item whose
- * sibling items are maps. */
-static void confirm_map_entry(struct sibling_line_kinds *n, struct yaml_source_line *l,
-                              bool is_upwards)
+/* Decides whether a line that looks like a mistyped "key: value" really is a YAML map entry, and
+ * sets its `is_confirmed_entry`. It is one if it is at the top level, if its sibling lines are map
+ * entries, or if it begins a list item whose sibling items are maps. */
+static void confirm_map_entry_by_siblings(struct yaml_sibling_line_kinds *siblings,
+                                          struct yaml_source_line *l, bool is_upwards)
 {
-    const bool     is_item = l->dash < COLUMNS_MAX;
+    const bool     is_item = l->dash_column < COLUMNS_MAX;
     const unsigned column = l->column;
-    if (l->front == l->text.n || column >= COLUMNS_MAX) return;
-    if (is_item && !is_upwards) reset_deeper_indent_levels(n, l->dash + 1);
-    else reset_deeper_indent_levels(n, column + 1);
-    if (l->sort == LINE_LIKE_KEYED)
-        l->is_sure |= n->members[column] != LINE_OTHER || (column == 0 && !is_item) ||
-                      (is_item && n->items[l->dash] == LINE_KEYED);
-    n->members[column] = l->sort;
+    if (l->indent_length == l->text.n || column >= COLUMNS_MAX) return;
+    if (is_item && !is_upwards) reset_deeper_indent_levels(siblings, l->dash_column + 1);
+    else reset_deeper_indent_levels(siblings, column + 1);
+    if (l->kind == LINE_MISTYPED_MAP_ENTRY)
+        l->is_confirmed_entry |= siblings->members[column] != LINE_OTHER ||
+                                 (column == 0 && !is_item) ||
+                                 (is_item && siblings->items[l->dash_column] == LINE_MAP_ENTRY);
+    siblings->members[column] = l->kind;
     if (!is_item) return;
-    if (is_upwards) reset_deeper_indent_levels(n, l->dash + 1);
-    n->items[l->dash] = l->sort;
+    if (is_upwards) reset_deeper_indent_levels(siblings, l->dash_column + 1);
+    siblings->items[l->dash_column] = l->kind;
 }
 
-static void confirm_all_map_entries(struct yaml_source_line *lines, size_t n)
+static void confirm_mistyped_map_entries(struct yaml_source_line *lines, size_t n)
 {
-    struct sibling_line_kinds down = {0}, up = {0};
-    for (size_t i = 0; i < n; i++) confirm_map_entry(&down, &lines[i], false);
-    for (size_t i = n; i-- > 0;) confirm_map_entry(&up, &lines[i], true);
+    struct yaml_sibling_line_kinds down = {0}, up = {0};
+    for (size_t i = 0; i < n; i++) confirm_map_entry_by_siblings(&down, &lines[i], false);
+    for (size_t i = n; i-- > 0;) confirm_map_entry_by_siblings(&up, &lines[i], true);
 }
 
-/* --- repairing lines -------------------------------------------------------------------------- */
+/* --- repairing a YAML line's indentation and colon -------------------------------------------- */
 
-static enum gz_err add_front(const struct yaml_source_line *l, struct buf *out)
+static enum gz_err append_repaired_indent(const struct yaml_source_line *l, struct buf *out)
 {
-    for (size_t i = 0, n; i < l->front; i += n) {
-        const struct bytes rest = bytes_slice(l->text, i, l->front);
+    for (size_t i = 0, n; i < l->indent_length; i += n) {
+        const struct bytes rest = bytes_slice(l->text, i, l->indent_length);
         unsigned           width = 0;
         n = indent_whitespace_length(l, rest, &width);
         if (n == 0) TRY(buf_add_byte(out, '-'));
@@ -279,19 +290,19 @@ static enum gz_err add_front(const struct yaml_source_line *l, struct buf *out)
     return GZ_OK;
 }
 
-static enum gz_err add_repaired_line(const struct yaml_source_line *l, struct buf *out)
+static enum gz_err append_repaired_yaml_line(const struct yaml_source_line *l, struct buf *out)
 {
     static const char *const comments[] = {"＃", "```"};
-    const struct bytes       said = bytes_slice(l->text, l->front, l->text.n);
-    const bool               is_member = l->sort == LINE_KEYED || l->is_sure;
+    const struct bytes       content = bytes_slice(l->text, l->indent_length, l->text.n);
+    const bool               is_member = l->kind == LINE_MAP_ENTRY || l->is_confirmed_entry;
     for (size_t i = 0; i < COUNT_OF(comments); i++)
-        if (bytes_starts(said, bytes_str(comments[i]))) {
+        if (bytes_starts(content, bytes_str(comments[i]))) {
             TRY(buf_add_byte(out, '#'));
-            return buf_add(out, bytes_slice(said, strlen(comments[i]), said.n));
+            return buf_add(out, bytes_slice(content, strlen(comments[i]), content.n));
         }
     if (!is_member) return buf_add(out, l->text);
-    TRY(add_front(l, out));
-    TRY(buf_add(out, bytes_slice(l->text, l->front, l->colon)));
+    TRY(append_repaired_indent(l, out));
+    TRY(buf_add(out, bytes_slice(l->text, l->indent_length, l->colon)));
     size_t   value = l->colon + l->colon_n, n;
     unsigned width = 0;
     while ((n = whitespace_byte_length(bytes_slice(l->text, value, l->text.n), &width)) > 0)
@@ -322,19 +333,19 @@ enum gz_err yaml_mend_lines(struct bytes text, struct yaml_widths widths, struct
     bool                      has_blanks = false, has_tabs = false;
     *is_mixed = false;
     if (n > LINES_MAX) return buf_add(out, text);
-    DEFER(free_owned) struct yaml_source_line *lines = calloc(n, sizeof *lines);
+    DEFER(free_pointer_at) struct yaml_source_line *lines = calloc(n, sizeof *lines);
     if (lines == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < n; i++) {
         struct bytes line;
         if (!bytes_take_line(&text, &line)) line = text;
         lines[i] = parse_yaml_source_line(line, widths, &s);
-        has_blanks |= lines[i].sort != LINE_OTHER && lines[i].has_blanks;
-        has_tabs |= lines[i].sort != LINE_OTHER && lines[i].has_tab;
+        has_blanks |= lines[i].kind != LINE_OTHER && lines[i].has_blanks;
+        has_tabs |= lines[i].kind != LINE_OTHER && lines[i].has_tab;
     }
     *is_mixed = has_blanks && has_tabs;
-    confirm_all_map_entries(lines, n);
+    confirm_mistyped_map_entries(lines, n);
     for (size_t i = 0; i < n; i++) {
-        TRY(add_repaired_line(&lines[i], out));
+        TRY(append_repaired_yaml_line(&lines[i], out));
         if (i + 1 < n) TRY(buf_add_byte(out, '\n'));
     }
     return GZ_OK;
@@ -345,15 +356,15 @@ enum gz_err yaml_mend_lines(struct bytes text, struct yaml_widths widths, struct
 static enum gz_err add_with_ascii_punctuation(struct bytes line, struct yaml_value_scanner s,
                                               enum yaml_marks marks, struct buf *out)
 {
-    const bool is_inside = s.depth > 0 || s.quote != 0;
+    const bool is_inside = s.bracket_depth > 0 || s.quote != 0;
     size_t     from = 0;
     if (!is_inside) {
         struct yaml_value_scanner unused = {0};
         struct yaml_source_line   l =
             parse_yaml_source_line(line, (struct yaml_widths){2, 2}, &unused);
-        from = l.sort == LINE_KEYED ? l.colon + 1 : l.front;
+        from = l.kind == LINE_MAP_ENTRY ? l.colon + 1 : l.indent_length;
         while (from < line.n && line.p[from] == ' ') from++;
-        s.last = 0;
+        s.last_byte = 0;
     }
     const struct chinese_punctuation *first =
         find_chinese_punctuation(bytes_slice(line, from, line.n));
@@ -362,15 +373,16 @@ static enum gz_err add_with_ascii_punctuation(struct bytes line, struct yaml_val
     for (size_t i = from, n; i < line.n; i += n) {
         const struct chinese_punctuation *m =
             find_chinese_punctuation(bytes_slice(line, i, line.n));
-        const bool is_mended =
-            m != NULL && m->from <= marks && s.quote == 0 && (s.depth > 0 || is_wide);
+        const bool is_replaced = m != NULL && m->min_repair_level <= marks && s.quote == 0 &&
+                                 (s.bracket_depth > 0 || is_wide);
         size_t at = i;
-        if (is_mended) TRY(buf_add_str(out, m->meant));
-        n = is_mended ? strlen(m->typed) : 1;
-        if (is_mended) s.last = ',';
-        else if (!scan_byte(&s, line, &at)) return buf_add(out, bytes_slice(line, i, line.n));
-        if (!is_mended) n = at < line.n ? at - i + 1 : line.n - i;
-        if (!is_mended) TRY(buf_add(out, bytes_slice(line, i, i + n)));
+        if (is_replaced) TRY(buf_add_str(out, m->ascii));
+        n = is_replaced ? strlen(m->typed) : 1;
+        if (is_replaced) s.last_byte = ',';
+        else if (!scan_yaml_value_byte(&s, line, &at))
+            return buf_add(out, bytes_slice(line, i, line.n));
+        if (!is_replaced) n = at < line.n ? at - i + 1 : line.n - i;
+        if (!is_replaced) TRY(buf_add(out, bytes_slice(line, i, i + n)));
     }
     return GZ_OK;
 }
@@ -390,27 +402,27 @@ enum gz_err yaml_mend_marks(struct bytes text, unsigned line, enum yaml_marks ma
     return buf_add(out, bytes_slice(rest, end, rest.n));
 }
 
-/* --- hints for the user ----------------------------------------------------------------------- */
+/* --- explaining each YAML repair to the user -------------------------------------------------- */
 
-static const char *describe_repair(struct bytes typed, struct bytes mended)
+static const char *describe_repair(struct bytes typed, struct bytes repaired)
 {
     size_t i = 0;
-    while (i < typed.n && i < mended.n && typed.p[i] == mended.p[i]) i++;
+    while (i < typed.n && i < repaired.n && typed.p[i] == repaired.p[i]) i++;
     /* Backs up to the start of the UTF-8 character. */
     while (i > 0 && i < typed.n && (typed.p[i] & 0xc0) == 0x80) i--;
     unsigned                          width;
     const struct bytes                rest = bytes_slice(typed, i, typed.n);
     const struct chinese_punctuation *m = find_chinese_punctuation(rest);
-    if (m != NULL) return m->says;
+    if (m != NULL) return m->hint;
     return whitespace_byte_length(rest, &width) > 0 ? page_blank : "冒号后面须空一格";
 }
 
-enum gz_err yaml_mend_tell(struct bytes typed, struct bytes mended, struct buf *out)
+enum gz_err yaml_mend_tell(struct bytes typed, struct bytes repaired, struct buf *out)
 {
-    for (size_t line = 1; typed.n > 0 || mended.n > 0; line++) {
+    for (size_t line = 1; typed.n > 0 || repaired.n > 0; line++) {
         struct bytes a, b;
         if (!bytes_take_line(&typed, &a)) a = typed, typed.n = 0;
-        if (!bytes_take_line(&mended, &b)) b = mended, mended.n = 0;
+        if (!bytes_take_line(&repaired, &b)) b = repaired, repaired.n = 0;
         if (a.n > 0 && a.p[a.n - 1] == '\r') a.n--;
         if (b.n > 0 && b.p[b.n - 1] == '\r') b.n--;
         if (!bytes_eq(a, b)) TRY(buf_addf(out, "line %zu: %s\n", line, describe_repair(a, b)));
@@ -421,12 +433,12 @@ enum gz_err yaml_mend_tell(struct bytes typed, struct bytes mended, struct buf *
 const char *yaml_mend_hint(struct bytes text)
 {
     const struct chinese_punctuation *first = find_chinese_punctuation(text);
-    if (first != NULL && first->from == YAML_MARKS_ALL) return first->says;
+    if (first != NULL && first->min_repair_level == YAML_MARKS_ALL) return first->hint;
     for (size_t i = 0; i < text.n; i++) {
         const struct chinese_punctuation *m =
             find_chinese_punctuation(bytes_slice(text, i, text.n));
         const bool is_tight = text.p[i] == ':' && i + 1 < text.n && text.p[i + 1] != '/';
-        if (m != NULL && (m->from == YAML_MARKS_COLONS || is_tight)) return m->says;
+        if (m != NULL && (m->min_repair_level == YAML_MARKS_COLONS || is_tight)) return m->hint;
     }
     return NULL;
 }

@@ -14,13 +14,14 @@ struct yaml_widths {
 enum gz_err yaml_mend_lines(struct bytes text, struct yaml_widths widths, struct buf *out,
                             bool *is_mixed);
 
-/* Which punctuation to repair inside { } and [ ]. Each attempt repairs more than the one before. */
+/* Which Chinese punctuation to replace with ASCII inside YAML's { } and [ ]. Each level replaces
+ * more than the previous one. */
 enum yaml_marks { YAML_MARKS_COLONS, YAML_MARKS_COMMAS, YAML_MARKS_ALL, YAML_MARKS_N };
 /* Copies text, converting the punctuation outside quotes in one line (counted from 1) to ASCII. */
 enum gz_err yaml_mend_marks(struct bytes text, unsigned line, enum yaml_marks marks,
                             struct buf *out);
 /* Appends "line N: " and a Chinese hint on what to type for each repaired line. */
-enum gz_err yaml_mend_tell(struct bytes typed, struct bytes mended, struct buf *out);
+enum gz_err yaml_mend_tell(struct bytes typed, struct bytes repaired, struct buf *out);
 /* Returns a hint on the mistyped punctuation in a text that should have been a YAML list or map, or
  * NULL if there is no hint. */
 const char *yaml_mend_hint(struct bytes text);

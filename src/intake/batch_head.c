@@ -12,34 +12,35 @@ const char batch_delimiters[] = ",\t;|";
 /* The cells of one row, with the arena that holds them. */
 struct header_candidate_row {
     struct arena arena;
-    size_t       n;
+    size_t       cells_n;
     struct bytes cells[BATCH_CELLS_MAX];
 };
 /* The state of a search for the header in the first rows. */
-struct search {
+struct header_search {
     const struct mapping       *m;
     struct charset_decoder     *decoder;
-    struct header_candidate_row rows[2]; /* The current and the previous row, alternating. */
-    /* The best header row so far names another expected column besides the event number's. */
-    bool                        has_column;
+    /* The current and the previous row; the two slots swap roles after each row. */
+    struct header_candidate_row rows[2];
+    /* The best header row so far has another expected header besides that of the row ID column. */
+    bool                        found_other_column;
 };
 
-static enum gz_err split_row(const struct search *s, struct bytes row,
-                             struct header_candidate_row *out)
+static enum gz_err split_candidate_row_into_cells(const struct header_search *s, struct bytes row,
+                                                  struct header_candidate_row *out)
 {
     struct bytes text;
     size_t       n = 0;
-    out->n = out->arena.n = 0;
+    out->cells_n = out->arena.n = 0;
     if (row.n > ROW_SIZE_MAX) return GZ_OK;
     enum gz_err e = charset_decode(s->decoder, row, &out->arena, &text);
     if (e == GZ_OK) e = cell_split(s->m, text, &out->arena, out->cells, COUNT_OF(out->cells), &n);
-    out->n = e == GZ_OK ? n : 0;
+    out->cells_n = e == GZ_OK ? n : 0;
     return e == GZ_MALFORMED ? GZ_OK : e;
 }
 
 static size_t count_stored_cells(const struct header_candidate_row *row)
 {
-    return row->n < COUNT_OF(row->cells) ? row->n : COUNT_OF(row->cells);
+    return row->cells_n < COUNT_OF(row->cells) ? row->cells_n : COUNT_OF(row->cells);
 }
 
 size_t batch_head_merge_two_rows(const struct bytes *upper, size_t upper_n,
@@ -54,7 +55,7 @@ size_t batch_head_merge_two_rows(const struct bytes *upper, size_t upper_n,
     return n;
 }
 
-static void copy_header(struct bytes from, char out[MAPPING_HEADER_MAX + 1])
+static void copy_column_header(struct bytes from, char out[MAPPING_HEADER_MAX + 1])
 {
     if (from.n > MAPPING_HEADER_MAX || field_has_hidden(from)) from.n = 0;
     if (from.n > 0) memcpy(out, from.p, from.n);
@@ -76,54 +77,56 @@ static struct bytes find_unknown_column_header(const struct mapping             
     return (struct bytes){0};
 }
 
-static void record_header_candidate(const struct search *s, const struct header_candidate_row *row,
-                                    struct batch_header_location  head,
-                                    struct batch_header_location *out)
+static void store_header_row_candidate(const struct header_search        *s,
+                                       const struct header_candidate_row *row,
+                                       struct batch_header_location       head,
+                                       struct batch_header_location      *out)
 {
     struct batch_header        header;
-    struct batch_header_defect wrong = batch_header_match(s->m, row->cells, row->n, &header);
+    struct batch_header_defect wrong = batch_header_match(s->m, row->cells, row->cells_n, &header);
     /* Among header rows with errors, the first is most likely the real header, so it is kept. */
     if (out->line > 0 && wrong.what != CELL_NONE) return;
     const bool is_cell = wrong.what == CELL_HEADER_OTHER || wrong.what == CELL_HEADER_TWICE;
     head.format = s->m->format;
     head.delimiter = s->m->delimiter;
-    head.what = wrong.what;
-    head.cell = wrong.cell;
+    head.defect = wrong.what;
+    head.error_cell = wrong.cell;
     *out = head;
-    copy_header(is_cell ? row->cells[wrong.cell] : wrong.column, out->column);
+    copy_column_header(is_cell ? row->cells[wrong.cell] : wrong.column, out->error_column);
     if (wrong.what == CELL_HEADER_MISSING)
-        copy_header(find_unknown_column_header(s->m, row, &header), out->unknown);
+        copy_column_header(find_unknown_column_header(s->m, row, &header), out->unknown_column);
 }
 
 /* Returns true if the two rows, merged, form a valid header. */
-static bool is_two_line_header(const struct search *s, const struct header_candidate_row *upper,
+static bool is_two_line_header(const struct header_search        *s,
+                               const struct header_candidate_row *upper,
                                const struct header_candidate_row *lower)
 {
     struct bytes        cells[BATCH_CELLS_MAX];
     struct batch_header header;
-    if (!s->m->spreadsheet || upper->n == 0 || lower->n == 0) return false;
+    if (!s->m->spreadsheet || upper->cells_n == 0 || lower->cells_n == 0) return false;
     const size_t n = batch_head_merge_two_rows(upper->cells, count_stored_cells(upper),
                                                lower->cells, count_stored_cells(lower), cells);
     return batch_header_has_event(s->m, cells, n) &&
            batch_header_match(s->m, cells, n, &header).what == CELL_NONE;
 }
 
-/* Records a row as a possible header row if it names the column of the event number, which
- * identifies each row. Sets *is_found if it also names another expected column. A row that names
- * only the event number is used only if there is no better one. */
-static void check_header_row(struct search *s, const struct header_candidate_row *row,
-                             struct batch_header_location head, struct batch_header_location *out,
-                             bool *is_found)
+/* Stores a row as a possible header row if one of its cells is the header of the row ID column.
+ * Sets *is_found if the row also has another expected header. A row with only the row ID header is
+ * used only if no better row is found. */
+static void consider_row_as_header(struct header_search *s, const struct header_candidate_row *row,
+                                   struct batch_header_location  head,
+                                   struct batch_header_location *out, bool *is_found)
 {
     const size_t kept = count_stored_cells(row);
     if (!batch_header_has_event(s->m, row->cells, kept)) return;
     *is_found = batch_header_has_column(s->m, row->cells, kept);
-    if (*is_found && !s->has_column) out->line = 0;
-    s->has_column |= *is_found;
-    record_header_candidate(s, row, head, out);
+    if (*is_found && !s->found_other_column) out->line = 0;
+    s->found_other_column |= *is_found;
+    store_header_row_candidate(s, row, head, out);
 }
 
-static enum gz_err search_rows_for_header(struct search *s, struct bytes content,
+static enum gz_err search_rows_for_header(struct header_search *s, struct bytes content,
                                           struct batch_header_location *out)
 {
     struct bytes row;
@@ -133,18 +136,19 @@ static enum gz_err search_rows_for_header(struct search *s, struct bytes content
         struct header_candidate_row       *now = &s->rows[i % 2];
         const struct header_candidate_row *before = &s->rows[(i + 1) % 2];
         if (!cell_take_row(s->m, ROW_SIZE_MAX, &content, &row, &lines)) return GZ_OK;
-        TRY(split_row(s, row, now));
+        TRY(split_candidate_row_into_cells(s, row, now));
         const bool was_found = is_found;
         is_found = false;
         if (!was_found)
-            check_header_row(s, now,
-                             (struct batch_header_location){.line = line, .above = i, .rows = 1},
-                             out, &is_found);
-        if (is_found && out->what == CELL_NONE) return GZ_OK;
+            consider_row_as_header(
+                s, now,
+                (struct batch_header_location){.line = line, .rows_above = i, .header_rows = 1},
+                out, &is_found);
+        if (is_found && out->defect == CELL_NONE) return GZ_OK;
         if (i > 0 && is_two_line_header(s, before, now)) {
             *out = (struct batch_header_location){.line = line_before,
-                                                  .above = i - 1,
-                                                  .rows = 2,
+                                                  .rows_above = i - 1,
+                                                  .header_rows = 2,
                                                   .format = s->m->format,
                                                   .delimiter = s->m->delimiter};
             return GZ_OK;
@@ -154,21 +158,21 @@ static enum gz_err search_rows_for_header(struct search *s, struct bytes content
     return GZ_OK;
 }
 
-static void header_search_free(struct search **s)
+static void header_search_free(struct header_search **s)
 {
     if (*s != NULL) free((*s)->rows[0].arena.p);
     free(*s);
 }
 
 /* Searches for the header row, first with the delimiter that the mapping configures and then with
- * each character of `others` as the delimiter. */
-static enum gz_err search_header_by_delimiters(const struct mapping *m, struct bytes content,
-                                               const char                   *others,
-                                               struct batch_header_location *out)
+ * each character of `extra_delimiters` as the delimiter. */
+static enum gz_err find_header_trying_delimiters(const struct mapping *m, struct bytes content,
+                                                 const char                   *extra_delimiters,
+                                                 struct batch_header_location *out)
 {
-    DEFER(charset_close) struct charset_decoder *decoder = NULL;
-    DEFER(header_search_free) struct search     *s = calloc(1, sizeof *s);
-    struct mapping                               saved = *m;
+    DEFER(charset_close) struct charset_decoder    *decoder = NULL;
+    DEFER(header_search_free) struct header_search *s = calloc(1, sizeof *s);
+    struct mapping                                  saved = *m;
     *out = (struct batch_header_location){.line = 0};
     TRY(charset_open(m->charset, &decoder));
     uint8_t *room = malloc(ROW_MEMORY);
@@ -181,24 +185,25 @@ static enum gz_err search_header_by_delimiters(const struct mapping *m, struct b
     s->rows[0].arena = (struct arena){.p = room, .cap = ROW_MEMORY / 2};
     s->rows[1].arena = (struct arena){.p = room + ROW_MEMORY / 2, .cap = ROW_MEMORY / 2};
     TRY(search_rows_for_header(s, content, out));
-    for (size_t i = 0; others[i] != 0 && (out->line == 0 || out->what != CELL_NONE); i++) {
+    for (size_t i = 0; extra_delimiters[i] != 0 && (out->line == 0 || out->defect != CELL_NONE);
+         i++) {
         saved.format = ROWS_CSV;
-        saved.delimiter = (struct bytes){(const uint8_t *)&others[i], 1};
+        saved.delimiter = (struct bytes){(const uint8_t *)&extra_delimiters[i], 1};
         TRY(search_rows_for_header(s, content, out));
     }
     return GZ_OK;
 }
 
-enum gz_err batch_head_find(const struct mapping *m, struct bytes content,
-                            struct batch_header_location *out)
+enum gz_err batch_head_find_header_row(const struct mapping *m, struct bytes content,
+                                       struct batch_header_location *out)
 {
-    return search_header_by_delimiters(m, content, batch_delimiters, out);
+    return find_header_trying_delimiters(m, content, batch_delimiters, out);
 }
 
-enum gz_err batch_head_find_fixed_delimiter(const struct mapping *m, struct bytes content,
-                                            struct batch_header_location *out)
+enum gz_err batch_head_find_with_mapping_delimiter(const struct mapping *m, struct bytes content,
+                                                   struct batch_header_location *out)
 {
-    return search_header_by_delimiters(m, content, "", out);
+    return find_header_trying_delimiters(m, content, "", out);
 }
 
 void batch_head_skip(const struct mapping *m, struct bytes *rest, unsigned *line)

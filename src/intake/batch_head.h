@@ -7,26 +7,27 @@
 extern const char batch_delimiters[];
 
 struct batch_header_location {
-    /* The header row's line number; 0 if none of the first rows names the event number's column. */
+    /* The header row's line number; 0 if none of the file's first rows has the header of the row ID
+     * column. */
     unsigned         line;
-    size_t           above; /* The number of rows above the header. */
+    size_t           rows_above; /* The number of rows above the header. */
     /* The header has 1 row, or 2 if merged group names are above the column names. */
-    size_t           rows;
-    /* The file's format: CSV if the format found differs from the one that the mapping
-     * configures. */
+    size_t           header_rows;
+    /* The file's format: the configured one, or CSV if the header was found with another
+     * delimiter. */
     enum row_format  format;
     struct bytes     delimiter;
-    enum cell_defect what; /* The header's error; CELL_NONE if it is valid. */
-    size_t           cell; /* The position of the header cell that has the error. */
-    char             column[MAPPING_HEADER_MAX + 1]; /* The header that the error concerns. */
+    enum cell_defect defect;     /* The header's error; CELL_NONE if it is valid. */
+    size_t           error_cell; /* The position of the header cell that has the error. */
+    char             error_column[MAPPING_HEADER_MAX + 1]; /* The header that the error concerns. */
     /* For CELL_HEADER_MISSING: the first header that the mapping does not know. May be empty. */
-    char             unknown[MAPPING_HEADER_MAX + 1];
+    char             unknown_column[MAPPING_HEADER_MAX + 1];
 };
-enum gz_err batch_head_find(const struct mapping *m, struct bytes content,
-                            struct batch_header_location *out);
+enum gz_err batch_head_find_header_row(const struct mapping *m, struct bytes content,
+                                       struct batch_header_location *out);
 /* Finds the header row, trying only the delimiter that the mapping configures. */
-enum gz_err batch_head_find_fixed_delimiter(const struct mapping *m, struct bytes content,
-                                            struct batch_header_location *out);
+enum gz_err batch_head_find_with_mapping_delimiter(const struct mapping *m, struct bytes content,
+                                                   struct batch_header_location *out);
 /* Removes the title rows above the header (m->titles of them) from the start of *rest, and advances
  * the line number *line. */
 void        batch_head_skip(const struct mapping *m, struct bytes *rest, unsigned *line);

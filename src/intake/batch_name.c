@@ -28,7 +28,7 @@ const char *batch_name_hint(enum batch_name n)
 static const struct {
     enum { NAME_IS, NAME_BEGINS, NAME_ENDS } where;
     const char     *text;
-    enum batch_name what;
+    enum batch_name name_class;
 } rules[] = {
     {NAME_IS, "Thumbs.db", BATCH_NAME_SYSTEM},
     {NAME_IS, "ehthumbs.db", BATCH_NAME_SYSTEM},
@@ -75,7 +75,7 @@ enum batch_name batch_name_of(const char *name)
         if ((rules[i].where == NAME_IS && strcasecmp(name, text) == 0) ||
             (rules[i].where == NAME_BEGINS && strncmp(name, text, strlen(text)) == 0) ||
             (rules[i].where == NAME_ENDS && batch_name_ends(name, text)))
-            return rules[i].what;
+            return rules[i].name_class;
     }
     return original_has_type(bytes_str(name)) ? BATCH_NAME_ORIGINAL : BATCH_NAME_ROWS;
 }

@@ -20,15 +20,15 @@ void batch_text_fini(struct batch_text *t)
     wipe_converted_text(t);
     free(t->columns);
     t->columns = NULL;
-    saved_head_free(&t->head);
+    spreadsheet_header_free(&t->head);
 }
 
-/* --- files that are not tabular text ---------------------------------------------------------- */
+/* --- rejecting files that are not tabular text ------------------------------------------------ */
 
 /* Rejects archives, PDFs and other binary files by their content. A complaint about their header or
  * charset would mislead the user. */
-static enum gz_err refuse_binary(const struct mapping *m, struct bytes content,
-                                 struct batch_refusal *why)
+static enum gz_err reject_binary_file(const struct mapping *m, struct bytes content,
+                                      struct batch_refusal *why)
 {
     static const struct bytes old_workbook = {(const uint8_t *)"\xd0\xcf\x11\xe0", 4};
     static const struct bytes starts[] = {
@@ -68,7 +68,7 @@ static enum gz_err reject_html_or_xml(const struct mapping *m, struct bytes text
     return GZ_OK;
 }
 
-/* --- charset ---------------------------------------------------------------------------------- */
+/* --- determining the file's charset ----------------------------------------------------------- */
 
 static enum gz_err reject_wrong_charset(const struct mapping *m, enum charset_sign sign,
                                         struct batch_refusal *why)
@@ -84,10 +84,11 @@ static enum gz_err reject_wrong_charset(const struct mapping *m, enum charset_si
         is[sign], wanted[m->charset], wanted[m->charset]);
 }
 
-/* Determines the file's charset and strips any byte order mark. If the mapping has `spreadsheet:
- * true`, such a mark overrides the mapping's charset; Excel writes one for "CSV UTF-8" and "Unicode
- * text". A detected charset overrides it too if the file has a header row, because a wrong guess
- * would fail to find the header. Any other mismatch rejects the file. */
+/* Determines the file's charset and strips any byte order mark (BOM). A file whose charset differs
+ * from the mapping's is rejected, with two exceptions if the mapping has `spreadsheet: true`. A
+ * BOM, which Excel writes for "CSV UTF-8" and "Unicode text", overrides the mapping. So does a
+ * detected charset if the file has a header row, because a wrong guess would fail to find the
+ * header. */
 static enum gz_err determine_file_charset(struct batch_text *t, struct batch_refusal *why)
 {
     enum charset_sign sign = SIGN_NONE;
@@ -98,8 +99,8 @@ static enum gz_err determine_file_charset(struct batch_text *t, struct batch_ref
         return GZ_OK;
     }
     TRY(charset_contradicts(t->mapping.charset, t->rows, &sign));
-    const bool is_told = has_mark || (sign != SIGN_UTF16 && t->mapping.positions_n == 0);
-    if (sign != SIGN_NONE && (!t->mapping.spreadsheet || !is_told))
+    const bool is_charset_certain = has_mark || (sign != SIGN_UTF16 && t->mapping.positions_n == 0);
+    if (sign != SIGN_NONE && (!t->mapping.spreadsheet || !is_charset_certain))
         return reject_wrong_charset(&t->mapping, sign, why);
     if (sign == SIGN_UTF16) {
         const enum gz_err e = charset_from_utf16(t->rows, &t->made);
@@ -131,7 +132,7 @@ static enum gz_err convert_cr_line_ends(struct batch_text *t)
     return GZ_OK;
 }
 
-/* --- spreadsheets ----------------------------------------------------------------------------- */
+/* --- preparing files that were saved from a spreadsheet --------------------------------------- */
 
 static enum gz_err adapt_columns_to_spreadsheet(struct batch_text *t)
 {
@@ -142,7 +143,7 @@ static enum gz_err adapt_columns_to_spreadsheet(struct batch_text *t)
         const struct kind_field *f = mapping_field(m, i);
         struct conversion       *c = &t->columns[i].conversion;
         t->columns[i] = m->columns[i];
-        typed_cell_set_conversion(f, c);
+        typed_cell_configure_conversion(f, c);
         if (m->columns[i].has_clock) c->sheet = SHEET_DAY;
         if (f->type == FIELD_MONEY && m->has_places) c->sheet = SHEET_TEXT;
     }
@@ -151,14 +152,15 @@ static enum gz_err adapt_columns_to_spreadsheet(struct batch_text *t)
     return GZ_OK;
 }
 
-static enum gz_err read_workbook(struct batch_text *t, struct batch_refusal *why)
+static enum gz_err convert_workbook_to_csv(struct batch_text *t, struct batch_refusal *why)
 {
     struct mapping                    *m = &t->mapping;
-    const struct workbook_read_options wish = {.mapping = m, .note = m->note, .chosen = &t->sheet};
-    enum cell_defect                   what = CELL_NONE;
-    const enum gz_err                  e = workbook_read(t->rows, &wish, &t->made, &what);
+    const struct workbook_read_options wish = {
+        .mapping = m, .omitted_column = m->note, .chosen_sheet = &t->sheet};
+    enum cell_defect  defect = CELL_NONE;
+    const enum gz_err e = workbook_read(t->rows, &wish, &t->made, &defect);
     if (e == GZ_MALFORMED || e == GZ_LIMIT) {
-        (void)batch_refuse(why, &(struct row_defect){.what = what});
+        (void)batch_refuse(why, &(struct row_defect){.what = defect});
         return e;
     }
     TRY(e);
@@ -170,16 +172,16 @@ static enum gz_err read_workbook(struct batch_text *t, struct batch_refusal *why
     return GZ_OK;
 }
 
-/* Rejects a workbook that states a unit and also scales numbers by their format, such as 230000
- * shown as 23.0 under 单位：万元. It is unclear whether the unit applies to the stored or the
- * displayed number. */
-static enum gz_err reject_unit_with_scaled_format(const struct batch_text *t,
-                                                  struct batch_refusal    *why)
+/* Rejects a workbook that states a unit and also scales numbers by their cell format, such as
+ * 230000 shown as 23.0 under 单位：万元 ("unit: 10,000 yuan"). It is unclear whether the unit
+ * applies to the stored or the displayed number. */
+static enum gz_err reject_doubly_scaled_amounts(const struct batch_text *t,
+                                                struct batch_refusal    *why)
 {
     bool is_scaled = false;
     for (size_t i = 0; i < t->mapping.columns_n; i++)
         is_scaled |= t->columns[i].conversion.power != 0;
-    if (!is_scaled || !t->sheet.divides) return GZ_OK;
+    if (!is_scaled || !t->sheet.has_scaled_format) return GZ_OK;
     return batch_refuse_with_hint(why, CELL_UNIT,
                                   "表格写明以%s为单位，但部分单元格仅按该单位显示，实际数值为元："
                                   "请将这些单元格的格式改为常规，使金额与写明的单位一致后重新提交",
@@ -188,21 +190,23 @@ static enum gz_err reject_unit_with_scaled_format(const struct batch_text *t,
 
 /* Finds the header row, and takes the delimiter from it and any unit from the titles above it. A
  * file with an invalid header is left unchanged for the row reader to reject. */
-static enum gz_err read_head(struct batch_text *t, struct batch_refusal *why)
+static enum gz_err detect_header_and_currency_units(struct batch_text *t, struct batch_refusal *why)
 {
     struct mapping              *m = &t->mapping;
     struct batch_header_location where;
-    TRY(batch_head_find(m, t->rows, &where));
-    if (where.line == 0 || where.what != CELL_NONE) return GZ_OK;
+    TRY(batch_head_find_header_row(m, t->rows, &where));
+    if (where.line == 0 || where.defect != CELL_NONE) return GZ_OK;
     m->format = where.format;
     m->delimiter = where.delimiter;
-    /* Cut filler from the end of the file again, now that the delimiter is known. */
+    /* Removes trailing lines that are empty or hold only delimiters, now that the delimiter is
+     * known. */
     t->rows = row_cut_end(m, t->rows);
-    TRY(saved_head_read(m, t->rows, &where, &t->head));
+    TRY(spreadsheet_header_parse(m, t->rows, &where, &t->head));
     m->titles = t->head->above + t->head->rows;
     m->head = t->head;
-    TRY(saved_head_apply_units(m, t->rows, bytes_str(t->sheet.name), t->head, t->columns, why));
-    return reject_unit_with_scaled_format(t, why);
+    TRY(spreadsheet_header_apply_units(m, t->rows, bytes_str(t->sheet.name), t->head, t->columns,
+                                       why));
+    return reject_doubly_scaled_amounts(t, why);
 }
 
 static enum gz_err count_cells_in_first_row(const struct mapping *m, struct bytes rows, size_t *n)
@@ -235,11 +239,11 @@ static enum gz_err pick_delimiter_by_first_row(struct batch_text *t)
     return GZ_OK;
 }
 
-/* --- opening a file --------------------------------------------------------------------------- */
+/* --- preparing a batch file's text for parsing ------------------------------------------------ */
 
-static enum gz_err read_text(struct batch_text *t, struct batch_refusal *why)
+static enum gz_err validate_and_normalise_text_file(struct batch_text *t, struct batch_refusal *why)
 {
-    TRY(refuse_binary(&t->mapping, t->rows, why));
+    TRY(reject_binary_file(&t->mapping, t->rows, why));
     TRY(determine_file_charset(t, why));
     TRY(convert_cr_line_ends(t));
     return reject_html_or_xml(&t->mapping, t->rows, why);
@@ -253,12 +257,15 @@ enum gz_err batch_text_open(const struct mapping *m, struct bytes content, struc
         (void)batch_refuse(why, &(struct row_defect){.what = CELL_FILE_SIZE});
         return GZ_LIMIT;
     }
-    TRY(m->spreadsheet && workbook_is_one(content) ? read_workbook(out, why) : read_text(out, why));
+    TRY(m->spreadsheet && workbook_is_one(content) ? convert_workbook_to_csv(out, why)
+                                                   : validate_and_normalise_text_file(out, why));
     out->rows = row_cut_end(&out->mapping, out->rows);
     if (!m->spreadsheet || out->rows.n == 0) return GZ_OK;
     TRY(adapt_columns_to_spreadsheet(out));
-    TRY(m->positions_n > 0 ? pick_delimiter_by_first_row(out) : read_head(out, why));
-    /* Cut filler from the end of the file again, now that the delimiter is known. */
+    TRY(m->positions_n > 0 ? pick_delimiter_by_first_row(out)
+                           : detect_header_and_currency_units(out, why));
+    /* Removes trailing lines that are empty or hold only delimiters, now that the delimiter is
+     * known. */
     out->rows = row_cut_end(&out->mapping, out->rows);
     return GZ_OK;
 }

@@ -1,7 +1,6 @@
-/* Converts a batch file to the text that the row readers parse. If the mapping has `spreadsheet:
- * true`, the file's own charset (byte order mark) and delimiter (header row) override the
- * mapping's. Nothing is guessed: otherwise, a file that contradicts its mapping is rejected as a
- * whole. */
+/* Converts a batch file to the text that the row readers parse. If the column mapping has
+ * `spreadsheet: true`, the charset and delimiter found in the file override the configured ones.
+ * Without that setting, a file that contradicts its mapping is rejected as a whole. */
 #pragma once
 #include "intake/saved_head.h"
 #include "intake/workbook.h"
@@ -12,14 +11,14 @@ enum { BATCH_FILE_MAX = 256 * 1024 * 1024 };
 
 struct batch_text {
     /* A copy of the column mapping, adjusted to this file. It borrows from the original mapping. */
-    struct mapping         mapping;
-    /* The file's text without a byte order mark or trailing filler. It points into the file's
+    struct mapping             mapping;
+    /* The file's text without a byte order mark or trailing empty rows. It points into the file's
      * content, or into this struct's converted copy. */
-    struct bytes           rows;
-    struct buf             made;
-    struct mapping_column *columns; /* The mapping's columns, adjusted for spreadsheet files. */
-    struct saved_head     *head;    /* The parsed header row of a spreadsheet file, or NULL. */
-    struct workbook_sheet  sheet;   /* For a workbook, the sheet that was read. */
+    struct bytes               rows;
+    struct buf                 made;
+    struct mapping_column     *columns; /* The mapping's columns, adjusted for spreadsheet files. */
+    struct saved_head         *head;    /* The parsed header row of a spreadsheet file, or NULL. */
+    struct workbook_sheet_info sheet;   /* For a workbook, the sheet that was read. */
 };
 /* Prepares a batch file's `content` for parsing. Returns GZ_MALFORMED or GZ_LIMIT if the file is
  * rejected, with the reason in *why. Call batch_text_fini even then. */

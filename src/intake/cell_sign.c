@@ -13,12 +13,12 @@ enum {
     DAY_MAX = 24,
 };
 
-static bool is_letter(uint8_t c)
+static bool is_ascii_letter(uint8_t c)
 {
     return (c | 0x20) >= 'a' && (c | 0x20) <= 'z';
 }
 
-/* --- placeholders ----------------------------------------------------------------------------- */
+/* --- detecting placeholders such as NULL or N/A ----------------------------------------------- */
 
 static const struct {
     struct bytes               text; /* The placeholder's text, in lowercase. */
@@ -50,7 +50,7 @@ static const struct {
 };
 
 /* Strips one pair of enclosing brackets, as in (null), <NULL>, （空） or 【无】. */
-static struct bytes without_brackets(struct bytes text)
+static struct bytes strip_enclosing_brackets(struct bytes text)
 {
     static const char *const pairs[][2] = {{"(", ")"},   {"<", ">"},   {"[", "]"},  {"{", "}"},
                                            {"（", "）"}, {"【", "】"}, {"〈", "〉"}};
@@ -62,9 +62,9 @@ static struct bytes without_brackets(struct bytes text)
     return text;
 }
 
-static bool is_dash(uint32_t r)
+static bool is_dash(uint32_t rune)
 {
-    return r == '-' || (r >= 0x2010 && r <= 0x2015) || r == 0x2212 || r == 0xff0d;
+    return rune == '-' || (rune >= 0x2010 && rune <= 0x2015) || rune == 0x2212 || rune == 0xff0d;
 }
 
 bool cell_sign_is_line(struct bytes text)
@@ -74,8 +74,8 @@ bool cell_sign_is_line(struct bytes text)
     return text.n > 0;
 }
 
-/* A bit set of the second UTF-8 bytes of all non-ASCII placeholder texts, for ruling out other
- * cells quickly. For example, 无 ("none") is e6 97 a0, so 97 is in the set. */
+/* A bit set for quickly ruling out that a cell is a Chinese placeholder such as 无 ("none"). It
+ * holds the second UTF-8 byte of every such placeholder: 无 is e6 97 a0, so 0x97 is in the set. */
 static const uint64_t second_bytes =
     1ULL << (0x80 & 63) | 1ULL << (0x84 & 63) | 1ULL << (0x88 & 63) | 1ULL << (0x90 & 63) |
     1ULL << (0x97 & 63) | 1ULL << (0x9a & 63) | 1ULL << (0x9c & 63) | 1ULL << (0xa9 & 63) |
@@ -83,7 +83,7 @@ static const uint64_t second_bytes =
 
 /* Returns false if the cell's length or first bytes show that it is no placeholder such as NULL.
  * This rules out most cells quickly. */
-static bool may_be_placeholder(struct bytes text)
+static bool may_be_placeholder_text(struct bytes text)
 {
     const uint8_t c = text.p[0];
     if (text.n > SIGN_MAX || ascii_is_digit(c)) return false;
@@ -93,9 +93,9 @@ static bool may_be_placeholder(struct bytes text)
 
 enum cell_placeholder_kind cell_sign_of(struct bytes text)
 {
-    if (!may_be_placeholder(text)) return SIGN_VALUE;
+    if (!may_be_placeholder_text(text)) return SIGN_VALUE;
     if (cell_sign_is_line(text)) return SIGN_PERSON;
-    const struct bytes bare = without_brackets(text);
+    const struct bytes bare = strip_enclosing_brackets(text);
     for (size_t i = 0; i < COUNT_OF(signs); i++)
         if (signs[i].text.n == bare.n &&
             strncasecmp((const char *)signs[i].text.p, (const char *)bare.p, bare.n) == 0)
@@ -103,13 +103,15 @@ enum cell_placeholder_kind cell_sign_of(struct bytes text)
     return SIGN_VALUE;
 }
 
-/* --- masked values ---------------------------------------------------------------------------- */
+/* --- detecting values that are masked with * or x --------------------------------------------- */
 
 static bool is_masking_character(uint32_t r)
 {
-    return r == '*' || r == 0xff0a /* ＊ */ || r == 0xd7 /* × */ || r == 0x2217 /* ∗ */ ||
-           r == 0x204e /* ⁎ */ || r == 0xfe61 /* ﹡ */ || r == 0x2731 /* ✱ */ ||
-           r == 0x25cf /* ● */ || r == 0x2588 /* █ */ || r == 0x25a0 /* ■ */;
+    return r == '*' || r == 0xff0a /* full-width asterisk */ ||
+           r == 0xd7 /* multiplication sign */ || r == 0x2217 /* asterisk operator */ ||
+           r == 0x204e /* low asterisk */ || r == 0xfe61 /* small asterisk */ ||
+           r == 0x2731 /* heavy asterisk */ || r == 0x25cf /* black circle */ ||
+           r == 0x2588 /* full block */ || r == 0x25a0 /* black square */;
 }
 
 /* Quickly tests whether the text may be masked, as in 周*梅, by looking for '*' or the first UTF-8
@@ -123,12 +125,14 @@ static bool may_have_masking_character(struct bytes text)
     return false;
 }
 
-/* Returns true for text masked with x, such as 周XX or 38xx号: at least two x, which end a word
- * that has only digits before them. */
+/* Returns true for text that is partly masked with the letter x, such as a name 周XX or a house
+ * number 38xx号. The mask is at least two x, optionally after digits, and must not be the whole
+ * text. */
 static bool is_masked_with_x(struct bytes text)
 {
     for (size_t from = 0, to; from < text.n; from = to + 1) {
-        for (to = from; to < text.n && (is_letter(text.p[to]) || ascii_is_digit(text.p[to]));) to++;
+        for (to = from; to < text.n && (is_ascii_letter(text.p[to]) || ascii_is_digit(text.p[to]));)
+            to++;
         size_t at = from;
         while (at < to && ascii_is_digit(text.p[at])) at++;
         const size_t digits_end = at;
@@ -138,8 +142,8 @@ static bool is_masked_with_x(struct bytes text)
     return false;
 }
 
-/* Returns true for a name anonymised with 某, such as 周某, 周某某 or 张某梅. A leading 某 does not
- * count, since a firm may be called 某公司. */
+/* Returns true for a name anonymised with 某 ("a certain"), such as 周某, 周某某 or 张某梅. A
+ * leading 某 does not count, since a firm may be called 某公司. */
 static bool is_anonymised_name(struct bytes text)
 {
     enum { CHARACTER = 3, NAME_MIN = 2 * CHARACTER, NAME_MAX = 4 * CHARACTER };
@@ -158,31 +162,31 @@ bool cell_sign_is_masked(struct bytes text, enum masked_text is)
            (is != MASKED_NUMBER && is_masked_with_x(text));
 }
 
-/* --- numbers that became dates ---------------------------------------------------------------- */
+/* --- detecting identifiers that a spreadsheet turned into dates ------------------------------- */
 
-static bool take_number(struct bytes *text, size_t min, size_t max)
+static bool consume_digits(struct bytes *text, size_t min_digits, size_t max_digits)
 {
     size_t n = 0;
-    while (n < max && n < text->n && ascii_is_digit(text->p[n])) n++;
-    if (n < min) return false;
+    while (n < max_digits && n < text->n && ascii_is_digit(text->p[n])) n++;
+    if (n < min_digits) return false;
     *text = bytes_slice(*text, n, text->n);
     return true;
 }
 
-static bool take_word(struct bytes *text, const char *word)
+static bool consume_prefix(struct bytes *text, const char *prefix)
 {
-    const struct bytes w = bytes_str(word);
+    const struct bytes w = bytes_str(prefix);
     if (!bytes_starts(*text, w)) return false;
     *text = bytes_slice(*text, w.n, text->n);
     return true;
 }
 
-static bool take_month_name(struct bytes *text)
+static bool consume_english_month_name(struct bytes *text)
 {
     static const char months[][4] = {"Jan", "Feb", "Mar", "Apr", "May", "Jun",
                                      "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"};
     for (size_t i = 0; i < COUNT_OF(months); i++)
-        if (take_word(text, months[i])) return true;
+        if (consume_prefix(text, months[i])) return true;
     return false;
 }
 
@@ -190,39 +194,42 @@ static bool take_month_name(struct bytes *text)
 static bool is_date_with_english_month(struct bytes text)
 {
     struct bytes rest = text;
-    if (take_month_name(&rest))
-        return take_word(&rest, "-") && take_number(&rest, 1, 4) && rest.n == 0;
-    if (!take_number(&rest, 1, 2) || !take_word(&rest, "-") || !take_month_name(&rest))
+    if (consume_english_month_name(&rest))
+        return consume_prefix(&rest, "-") && consume_digits(&rest, 1, 4) && rest.n == 0;
+    if (!consume_digits(&rest, 1, 2) || !consume_prefix(&rest, "-") ||
+        !consume_english_month_name(&rest))
         return false;
-    return rest.n == 0 || (take_word(&rest, "-") && take_number(&rest, 2, 4) && rest.n == 0);
+    return rest.n == 0 ||
+           (consume_prefix(&rest, "-") && consume_digits(&rest, 2, 4) && rest.n == 0);
 }
 
 /* Matches dates such as 3月12日, 2026年3月 and 2026年3月12日. */
 static bool is_chinese_style_date(struct bytes text)
 {
     struct bytes rest = text, year = text;
-    const bool   has_year = take_number(&year, 2, 4) && take_word(&year, "年");
+    const bool   has_year = consume_digits(&year, 2, 4) && consume_prefix(&year, "年");
     if (has_year) rest = year;
-    if (!take_number(&rest, 1, 2) || !take_word(&rest, "月")) return false;
+    if (!consume_digits(&rest, 1, 2) || !consume_prefix(&rest, "月")) return false;
     if (rest.n == 0) return has_year;
-    return take_number(&rest, 1, 2) && take_word(&rest, "日") && rest.n == 0;
+    return consume_digits(&rest, 1, 2) && consume_prefix(&rest, "日") && rest.n == 0;
 }
 
 /* Matches complete dates such as 2026/3/12 and 2026-03-12 00:00:00. */
 static bool is_complete_numeric_date(struct bytes text)
 {
     struct bytes rest = text;
-    if (!take_number(&rest, 4, 4) || rest.n == 0) return false;
+    if (!consume_digits(&rest, 4, 4) || rest.n == 0) return false;
     const char mark[] = {(char)rest.p[0], 0};
-    if ((mark[0] != '/' && mark[0] != '-') || !take_word(&rest, mark)) return false;
-    if (!take_number(&rest, 1, 2) || !take_word(&rest, mark) || !take_number(&rest, 1, 2))
+    if ((mark[0] != '/' && mark[0] != '-') || !consume_prefix(&rest, mark)) return false;
+    if (!consume_digits(&rest, 1, 2) || !consume_prefix(&rest, mark) ||
+        !consume_digits(&rest, 1, 2))
         return false;
-    return rest.n == 0 || take_word(&rest, " 0:00") || take_word(&rest, " 00:00");
+    return rest.n == 0 || consume_prefix(&rest, " 0:00") || consume_prefix(&rest, " 00:00");
 }
 
-/* Quickly tests whether the text starts like a date: 3月, 12-M, Mar-, 2026年 or 2026/. Few
- * identifiers do. */
-static bool may_start_like_date(struct bytes text)
+/* Quickly tests whether the text starts like a date, such as 12-Mar, Mar-12, 2026/3 or a Chinese
+ * date. This rules out most identifiers. */
+static bool could_be_date_by_prefix(struct bytes text)
 {
     size_t n = 0;
     if (text.n < 5 || text.n > DAY_MAX) return false;
@@ -234,15 +241,18 @@ static bool may_start_like_date(struct bytes text)
 
 enum made_day cell_sign_made_day(struct bytes text)
 {
-    if (!may_start_like_date(text)) return MADE_NO_DAY;
+    if (!could_be_date_by_prefix(text)) return MADE_NO_DAY;
     if (is_date_with_english_month(text) || is_chinese_style_date(text)) return MADE_DAY;
     return is_complete_numeric_date(text) ? MADE_DAY_LIKELY : MADE_NO_DAY;
 }
 
-/* --- quotation marks -------------------------------------------------------------------------- */
+/* --- removing the quotation marks around a cell ----------------------------------------------- */
 
-/* Returns the quotation mark that the text begins or ends with, as tested by `has`, or empty. */
-static struct bytes find_quotation_mark(struct bytes text, bool (*has)(struct bytes, struct bytes))
+/* Returns the quotation mark that the text begins or ends with, as tested by `starts_or_ends_with`,
+ * or empty. */
+static struct bytes find_quote_at_start_or_end(struct bytes text,
+                                               bool (*starts_or_ends_with)(struct bytes,
+                                                                           struct bytes))
 {
     static const struct bytes marks[] = {
         BYTES_LIT("\""), BYTES_LIT("'"),  BYTES_LIT("‘"),  BYTES_LIT("’"),  BYTES_LIT("“"),
@@ -251,15 +261,16 @@ static struct bytes find_quotation_mark(struct bytes text, bool (*has)(struct by
         BYTES_LIT("｢"),  BYTES_LIT("｣"),  BYTES_LIT("﹁"), BYTES_LIT("﹂"), BYTES_LIT("﹃"),
         BYTES_LIT("﹄"), BYTES_LIT("«"),  BYTES_LIT("»"),  BYTES_LIT("„"),  BYTES_LIT("`")};
     for (size_t i = 0; i < COUNT_OF(marks); i++)
-        if (has(text, marks[i])) return marks[i];
+        if (starts_or_ends_with(text, marks[i])) return marks[i];
     return (struct bytes){0};
 }
 
 struct bytes cell_sign_unquote(struct bytes cell)
 {
     while (cell.n > 0 && !isalnum(cell.p[0])) {
-        const struct bytes open = find_quotation_mark(cell, bytes_starts);
-        const struct bytes close = open.n == 0 ? open : find_quotation_mark(cell, bytes_ends);
+        const struct bytes open = find_quote_at_start_or_end(cell, bytes_starts);
+        const struct bytes close =
+            open.n == 0 ? open : find_quote_at_start_or_end(cell, bytes_ends);
         if (close.n == 0 || cell.n <= open.n + close.n) break;
         const struct bytes inside = bytes_slice(cell, open.n, cell.n - close.n);
         if (memmem(inside.p, inside.n, close.p, close.n) != NULL) break;

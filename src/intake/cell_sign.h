@@ -7,8 +7,9 @@
 
 enum cell_placeholder_kind {
     SIGN_VALUE,   /* An ordinary value. */
-    SIGN_PROGRAM, /* Empty, as programs write it: NULL, (null), \N, NaN. */
-    /* Empty, as people write it: -, /, 无, N/A. In free text it may be a real answer. */
+    SIGN_PROGRAM, /* A placeholder that programs write for an empty cell: NULL, (null), NaN. */
+    /* A placeholder that people write for an empty cell, such as - or N/A. In free text it may be a
+     * real answer. */
     SIGN_PERSON,
     SIGN_ABOVE, /* A ditto: the same as in the row above. */
 };
@@ -20,8 +21,8 @@ bool                       cell_sign_is_line(struct bytes text);
 
 enum masked_text {
     MASKED_NUMBER,
-    MASKED_ADDRESS, /* An address, where XX路 also counts as masked. */
-    MASKED_NAME     /* A name, where 周某 also counts as masked. */
+    MASKED_ADDRESS, /* An address, where XX路 ("XX Road") also counts as masked. */
+    MASKED_NAME     /* A person's name, which also counts as masked with 某 ("a certain"). */
 };
 bool cell_sign_is_masked(struct bytes text, enum masked_text is);
 
@@ -32,6 +33,6 @@ enum made_day {
 };
 /* Checks whether a spreadsheet has turned an identifier into a date. */
 enum made_day cell_sign_made_day(struct bytes text);
-/* Returns the cell without the quotation marks, of any kind, that enclose all of it: 「林秀英」
- * becomes 林秀英. “小王”饭店 and “甲”和“乙” stay as they are. */
+/* Removes the quotation marks, of any kind, that enclose a whole cell: “Lin” becomes Lin. A cell in
+ * which only parts are quoted, such as “A” and “B”, is returned unchanged. */
 struct bytes  cell_sign_unquote(struct bytes cell);

@@ -9,48 +9,53 @@
 enum {
     /* How many non-ASCII bytes to examine; a few names are enough to tell the charset. */
     SAMPLE = 4096,
-    /* The cost of a character measures how unlikely it is, as a negative logarithm of its
-     * frequency. GB 2312 lists the 3,755 most frequent characters first, then 3,008 others. */
+    /* Each COST_ value says how unlikely a character is in Chinese text, as the negative logarithm
+     * of its frequency. COST_FREQUENT applies to the 3,755 most common characters (level 1 of GB
+     * 2312). */
     COST_FREQUENT = 8,
-    /* The cost (unlikeliness) of accented letters such as é, which pinyin uses. */
+    /* How unlikely an accented letter such as é is in Chinese text. Pinyin uses these letters. */
     COST_LETTER = 10,
     COST_OTHER = 13,
     COST_RARE = 17,
-    /* The cost (unlikeliness) of Chinese characters that take four bytes in GB 18030, such as
-     * 𠮷. */
+    /* How unlikely a Chinese character that takes four bytes in GB 18030, such as 𠮷, is in
+     * ordinary text. */
     COST_OUTSIDE = 20,
-    /* The cost (unlikeliness) of non-Chinese characters that take four bytes in GB 18030, such as
-     * Ҷ. */
+    /* How unlikely a non-Chinese character that takes four bytes in GB 18030, such as Ҷ, is in
+     * Chinese text. */
     COST_FOREIGN = 30,
     COST_BROKEN = 100,
-    /* Text is scored in both charsets by how unlikely its characters are. The margins say how much
-     * lower the score of the undeclared charset must be for it to win. UTF-8 misread as GB 18030
-     * gives more and rarer characters (赵洵 becomes 璧垫吹), so it always differs by MARGIN_UTF8.
-     * The opposite margin is larger, to protect foreign names such as José. */
+    /* The text is scored for rare characters twice, as UTF-8 and as GB 18030. The declared charset
+     * is overruled only if the other one scores lower by at least the other's margin below. UTF-8
+     * text misread as GB 18030 always has more and rarer characters, so a small MARGIN_UTF8
+     * suffices. MARGIN_GB18030 is larger, to protect foreign names such as José. */
     MARGIN_UTF8 = 7,
     MARGIN_GB18030 = 12,
-    /* Ordinary Chinese has at most this average cost (unlikeliness) per character. */
+    /* Text counts as ordinary Chinese if its characters' average rarity score (the COST_ values) is
+     * at most this. */
     ORDINARY = 11,
 };
 
-struct reading {
-    size_t cost, characters, broken;
+struct decoding_plausibility_score {
+    size_t rarity_cost, characters, invalid_characters;
 };
 
-/* --- how plausible a text is ------------------------------------------------------------------ */
+/* --- scoring how plausible a text is in each charset ------------------------------------------ */
 
-static size_t rarity_of_two_byte_char(uint8_t a, uint8_t b)
+static size_t score_two_byte_char_rarity(uint8_t first_byte, uint8_t second_byte)
 {
-    if (b < 0xa1) return COST_RARE; /* Outside GB 2312. */
-    /* Common punctuation such as 、。·—“”《》. The later codes are rarer symbols such as ÷. */
-    const bool is_mark = a == 0xa1 && b <= 0xbf && (b < 0xa5 || b > 0xa7);
-    if ((a >= 0xb0 && a <= 0xd7) || is_mark || a == 0xa3) return COST_FREQUENT;
-    if (a == 0xa8) return COST_LETTER;
-    return a >= 0xd8 && a <= 0xf7 ? COST_OTHER : COST_RARE;
+    if (second_byte < 0xa1) return COST_RARE; /* Outside GB 2312. */
+    /* Tests for common Chinese punctuation, such as the full stop and quotation marks. Higher codes
+     * in this range are rarer symbols such as ÷. */
+    const bool is_mark =
+        first_byte == 0xa1 && second_byte <= 0xbf && (second_byte < 0xa5 || second_byte > 0xa7);
+    if ((first_byte >= 0xb0 && first_byte <= 0xd7) || is_mark || first_byte == 0xa3)
+        return COST_FREQUENT;
+    if (first_byte == 0xa8) return COST_LETTER;
+    return first_byte >= 0xd8 && first_byte <= 0xf7 ? COST_OTHER : COST_RARE;
 }
 
-/* Returns true for symbols that may occur in every row: the no-break space, ¥ and ². Their UTF-8
- * bytes are 聽, 楼 and 虏 in GB 18030, so they must favour neither charset. */
+/* Returns true for the no-break space, ¥ and ², which may occur in every row. Their UTF-8 bytes are
+ * also valid Chinese characters in GB 18030, so they say nothing about the charset. */
 static bool is_charset_neutral_symbol(const uint8_t *p)
 {
     static const char signs[][5] = {"\x81\x30\x84\x32", "\x81\x30\x84\x36", "\x81\x30\x85\x35"};
@@ -61,7 +66,7 @@ static bool is_charset_neutral_symbol(const uint8_t *p)
 
 /* Returns how unlikely a four-byte GB 18030 character is. These codes hold foreign letters and
  * symbols, and two ranges of later-added Chinese characters. */
-static size_t rarity_of_four_byte_char(const uint8_t *p)
+static size_t score_four_byte_char_rarity(const uint8_t *p)
 {
     const bool is_late = (p[0] == 0x81 && p[1] == '9') || p[0] == 0x82 || p[0] >= 0x90;
     /* These GB 18030 codes are the Latin letters Â to ÿ. */
@@ -85,23 +90,23 @@ static size_t gb18030_character_length(struct bytes text)
     return b >= 0x40 && b != 0x7f && b != 0xff ? 2 : 0;
 }
 
-static struct reading score_text_as_gb18030(struct bytes text)
+static struct decoding_plausibility_score score_text_as_gb18030(struct bytes text)
 {
-    struct reading r = {0};
+    struct decoding_plausibility_score r = {0};
     for (size_t i = 0; i < text.n;) {
         const size_t n = gb18030_character_length(bytes_slice(text, i, text.n));
         r.characters += n != 1;
-        r.broken += n == 0;
-        if (n == 0) r.cost += COST_BROKEN;
-        else if (n == 2) r.cost += rarity_of_two_byte_char(text.p[i], text.p[i + 1]);
-        else if (n == 4) r.cost += rarity_of_four_byte_char(text.p + i);
+        r.invalid_characters += n == 0;
+        if (n == 0) r.rarity_cost += COST_BROKEN;
+        else if (n == 2) r.rarity_cost += score_two_byte_char_rarity(text.p[i], text.p[i + 1]);
+        else if (n == 4) r.rarity_cost += score_four_byte_char_rarity(text.p + i);
         i += n == 0 ? 1 : n;
     }
     return r;
 }
 
-/* Copies the non-ASCII runs of valid UTF-8, each with the byte after it. In GB 18030, that byte
- * could be the second half of the run's last character. */
+/* Copies a sample of the non-ASCII characters in valid UTF-8 text. The ASCII byte after each run of
+ * them is copied too, because GB 18030 could read it as the second half of a character. */
 static struct bytes sample_non_ascii_text(struct bytes text, uint8_t out[SAMPLE + 8])
 {
     size_t n = 0;
@@ -112,8 +117,8 @@ static struct bytes sample_non_ascii_text(struct bytes text, uint8_t out[SAMPLE 
     return (struct bytes){out, n};
 }
 
-static enum gz_err convert_text(const char *from, const char *to, struct bytes text, uint8_t *out,
-                                size_t size, size_t *n)
+static enum gz_err convert_charset(const char *from, const char *to, struct bytes text,
+                                   uint8_t *out, size_t size, size_t *n)
 {
     iconv_t handle = iconv_open(to, from);
     if (handle == (iconv_t)-1) {
@@ -130,22 +135,23 @@ static enum gz_err convert_text(const char *from, const char *to, struct bytes t
 }
 
 /* Scores valid UTF-8 text both as UTF-8 and as GB 18030. */
-static enum gz_err score_as_utf8_and_gb18030(struct bytes text, struct reading *utf8,
-                                             struct reading *gb)
+static enum gz_err score_as_utf8_and_gb18030(struct bytes                        text,
+                                             struct decoding_plausibility_score *utf8,
+                                             struct decoding_plausibility_score *gb)
 {
     uint8_t            sample[SAMPLE + 8], made[2 * SAMPLE + 16];
     size_t             n = 0;
     const struct bytes all = sample_non_ascii_text(text, sample);
     *gb = *utf8 = score_text_as_gb18030(all);
     if (all.n == 0) return GZ_OK;
-    const enum gz_err e = convert_text("UTF-8", "GB18030", all, made, sizeof made, &n);
-    if (e == GZ_MALFORMED) *utf8 = (struct reading){.cost = COST_BROKEN};
+    const enum gz_err e = convert_charset("UTF-8", "GB18030", all, made, sizeof made, &n);
+    if (e == GZ_MALFORMED) *utf8 = (struct decoding_plausibility_score){.rarity_cost = COST_BROKEN};
     else TRY(e);
     if (e == GZ_OK) *utf8 = score_text_as_gb18030((struct bytes){made, n});
     return GZ_OK;
 }
 
-/* --- detection -------------------------------------------------------------------------------- */
+/* --- detecting a text's charset --------------------------------------------------------------- */
 
 enum charset_sign charset_from_byte_order_mark(struct bytes text, size_t *n)
 {
@@ -177,25 +183,28 @@ static bool is_utf16(struct bytes text)
     return at > 0 && at + 1 < text.n && (text.p[at - 1] == 0 || text.p[at + 1] == 0);
 }
 
-enum gz_err charset_contradicts(enum charset said, struct bytes text, enum charset_sign *out)
+enum gz_err charset_contradicts(enum charset declared, struct bytes text, enum charset_sign *out)
 {
     static const enum charset_sign signs[] = {
         [CHARSET_GB18030] = SIGN_GB18030, [CHARSET_UTF8] = SIGN_UTF8};
-    size_t         n = 0;
-    struct reading utf8, gb;
+    size_t                             n = 0;
+    struct decoding_plausibility_score utf8, gb;
     *out = charset_from_byte_order_mark(text, &n);
     if (*out == SIGN_NONE && is_utf16(text)) *out = SIGN_UTF16;
-    if (*out == signs[said]) *out = SIGN_NONE;
+    if (*out == signs[declared]) *out = SIGN_NONE;
     if (*out != SIGN_NONE || n > 0) return GZ_OK;
     if (!text_is_utf8(text)) {
-        if (said == CHARSET_GB18030) return GZ_OK;
+        if (declared == CHARSET_GB18030) return GZ_OK;
         gb = score_text_as_gb18030(text);
-        if (gb.broken == 0 && gb.cost <= ORDINARY * gb.characters) *out = SIGN_GB18030;
+        if (gb.invalid_characters == 0 && gb.rarity_cost <= ORDINARY * gb.characters)
+            *out = SIGN_GB18030;
         return GZ_OK;
     }
     TRY(score_as_utf8_and_gb18030(text, &utf8, &gb));
-    if (said == CHARSET_GB18030 && utf8.cost + MARGIN_UTF8 <= gb.cost) *out = SIGN_UTF8;
-    if (said == CHARSET_UTF8 && gb.cost + MARGIN_GB18030 <= utf8.cost) *out = SIGN_GB18030;
+    if (declared == CHARSET_GB18030 && utf8.rarity_cost + MARGIN_UTF8 <= gb.rarity_cost)
+        *out = SIGN_UTF8;
+    if (declared == CHARSET_UTF8 && gb.rarity_cost + MARGIN_GB18030 <= utf8.rarity_cost)
+        *out = SIGN_GB18030;
     return GZ_OK;
 }
 
@@ -203,7 +212,7 @@ enum gz_err charset_from_utf16(struct bytes text, struct buf *out)
 {
     size_t n = 0;
     TRY(buf_reserve(out, 2 * text.n + 4));
-    TRY(convert_text("UTF-16", "UTF-8", text, out->p + out->n, out->cap - out->n, &n));
+    TRY(convert_charset("UTF-16", "UTF-8", text, out->p + out->n, out->cap - out->n, &n));
     out->n += n;
     return GZ_OK;
 }

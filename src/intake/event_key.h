@@ -1,18 +1,19 @@
-/* Builds the event number of a row whose key has several columns, or a column that is also a field.
- * The number is stored and used to detect repeated rows, so its format must never change. Pure.
+/* Builds a row's unique ID (its event number) when the mapping takes it from several columns, or
+ * from a column that is also a record field. The ID is stored to detect repeated rows, so its
+ * format must never change. Pure.
  *
- * A list of columns gives the kind and the parts, joined by '+':
- * loan.repayment+2025-09-21+00000001. The kind distinguishes a contract from a loan note with the
- * same number. A single column gives its own text.
+ * For a list of columns, the ID is the record type and the cells, joined by '+':
+ * loan.repayment+2025-09-21+00000001. The type tells a contract from a loan note with the same
+ * number. For a single column, the ID is the cell's text.
  *
- * If that text would be ambiguous, too long or not ASCII, or would reveal a personal number, the
- * event number is "sm3-" and the first 40 hex digits of an SM3 digest instead. The digest covers
- * the kind and the parts, each followed by a line feed, which no part may contain. */
+ * If that text would be ambiguous, too long or not ASCII, or would reveal a personal number, the ID
+ * is "sm3-" and the first 40 hex digits of an SM3 hash instead. The hash covers the record type and
+ * the cells, each followed by a line feed, which no cell may contain. */
 #pragma once
 #include "intake/catalog.h"
 
-/* Builds the event number, the key that identifies a row, from the row's key cells in `parts`.
- * There must be m->key.parts_n of them, already converted, non-empty and free of control
- * characters. *out is allocated in the arena. */
+/* Builds a row's unique ID (its event number) from the row's key cells in `parts`. There must be
+ * m->key.parts_n cells, already converted, non-empty and free of control characters. *out is
+ * allocated in the arena. */
 enum gz_err event_key_make(const struct mapping *m, const struct bytes *parts, struct arena *arena,
                            struct bytes *out);

@@ -5,10 +5,10 @@
 
 static const char member[] = "event_number";
 
-/* Reads one column of the `event_number` setting. Leaves out->header empty if the node is
- * invalid. */
-static enum gz_err read_key_column(struct yaml_form *f, const struct yaml_node *node,
-                                   struct mapping_column *out)
+/* Parses one of the columns that make up a row's unique ID, from the mapping setting
+ * `event_number`. Leaves out->header empty if the YAML node is invalid. */
+static enum gz_err parse_row_id_column(struct yaml_form *f, const struct yaml_node *node,
+                                       struct mapping_column *out)
 {
     static const char *const names[] = {"column", "digits", "keep_zeros"};
     uint64_t                 digits = 0;
@@ -37,13 +37,14 @@ enum gz_err mapping_key_read(struct yaml_form *f, const struct yaml_node *root, 
     m->key.is_list = node->kind == YAML_SEQUENCE;
     if (m->key.is_list && (node->count == 0 || node->count > MAPPING_KEY_PARTS_MAX))
         return yaml_form_say(f, node->line, member, "must be 1 to 6 headers");
-    TRY(read_key_column(f, m->key.is_list ? node->first : node, &first));
+    TRY(parse_row_id_column(f, m->key.is_list ? node->first : node, &first));
     m->event_header = first.header;
     m->event = first.conversion;
     return GZ_OK;
 }
 
-static const char *key_column_error(const struct mapping *m, struct bytes header, size_t column)
+static const char *validate_row_id_column(const struct mapping *m, struct bytes header,
+                                          size_t column)
 {
     if (!mapping_is_header(m, header)) return "cannot be a header: blanks or the delimiter";
     if (tripwire_name(header) != TRIPWIRE_NONE)
@@ -55,12 +56,12 @@ static const char *key_column_error(const struct mapping *m, struct bytes header
                                                                    : NULL;
 }
 
-static enum gz_err add_key_column(struct yaml_form *f, unsigned line,
-                                  const struct mapping_column *part, struct mapping_file *out)
+static enum gz_err add_row_id_column(struct yaml_form *f, unsigned line,
+                                     const struct mapping_column *part, struct mapping_file *out)
 {
     struct mapping *m = &out->mapping;
     const size_t    column = mapping_find_column(m, part->header);
-    const char     *defect = key_column_error(m, part->header, column);
+    const char     *defect = validate_row_id_column(m, part->header, column);
     if (defect != NULL) return yaml_form_say(f, line, member, defect);
     if (column == m->columns_n) out->columns[m->columns_n++] = *part;
     struct conversion *c = &out->columns[column].conversion;
@@ -77,14 +78,15 @@ enum gz_err mapping_key_place(struct yaml_form *f, const struct yaml_node *root,
     const struct yaml_node *node = yaml_get(root, member);
     struct mapping_column   part = {
           .header = m->event_header, .field = MAPPING_NO_FIELD, .conversion = m->event};
-    /* An invalid header was already reported when the mapping's top-level settings were checked. */
+    /* If the row ID column's header is invalid, the check of the mapping's top-level settings has
+     * already reported that. */
     if (!mapping_is_header(m, m->event_header)) return GZ_OK;
     if (!m->key.is_list && mapping_find_column(m, m->event_header) == m->columns_n) return GZ_OK;
-    TRY(add_key_column(f, node->line, &part, out));
+    TRY(add_row_id_column(f, node->line, &part, out));
     if (!m->key.is_list) return GZ_OK;
     for (node = node->first->next; node != NULL; node = node->next) {
-        TRY(read_key_column(f, node, &part));
-        if (part.header.n > 0) TRY(add_key_column(f, node->line, &part, out));
+        TRY(parse_row_id_column(f, node, &part));
+        if (part.header.n > 0) TRY(add_row_id_column(f, node->line, &part, out));
     }
     return GZ_OK;
 }

@@ -1,19 +1,21 @@
-/* Parses a mapping's `event_number` setting, which has three forms:
+/* Parses a column mapping's `event_number` setting, which names the columns that hold each row's
+ * unique ID. It has three forms:
  *
- *     event_number: 事件编号
- *     event_number: {column: 事件编号, digits: 12, keep_zeros: true}
- *     event_number: [交易日期, {column: 流水号, digits: 8}]
+ * event_number: HEADER
+ * event_number: {column: HEADER, digits: 12, keep_zeros: true}
+ * event_number: [DATE_HEADER, {column: SERIAL_HEADER, digits: 8}]
  *
  * Each of these columns may also be listed under `columns`. */
 #pragma once
 #include "intake/mapping_file.h"
 #include "intake/yaml_form.h"
 
-/* Parses the `event_number` setting into m->event_header (the column's header) and m->event (its
- * conversion). If the setting lists several columns, both describe the first. */
+/* Parses the mapping setting `event_number`, which names the column with each row's unique ID.
+ * Stores that column's header in m->event_header and its conversion in m->event. If the setting
+ * lists several columns, the first is stored. */
 enum gz_err mapping_key_read(struct yaml_form *f, const struct yaml_node *root, struct mapping *m);
-/* Sets the columns that make up a row's event number. Call it after the mapping's columns are read.
- * Key columns that fill no field are appended to out->columns, which therefore needs capacity for
- * MAPPING_KEY_PARTS_MAX more. */
+/* Resolves the columns that make up a row's unique ID (the setting `event_number`). Call it after
+ * the mapping's other columns are read. ID columns that fill no record field are appended to
+ * out->columns, which therefore needs room for MAPPING_KEY_PARTS_MAX more. */
 enum gz_err mapping_key_place(struct yaml_form *f, const struct yaml_node *root,
                               struct mapping_file *out);

@@ -1,6 +1,6 @@
 #include "intake/original_end.h"
 
-/* --- JPEG (ITU-T T.81, annex B) --------------------------------------------------------------- */
+/* --- checking that a JPEG is complete (ITU-T T.81, annex B) ----------------------------------- */
 
 enum {
     JPEG_START = 0xd8,
@@ -24,7 +24,7 @@ static bool is_standalone_jpeg_marker(uint8_t marker)
 static bool jpeg_has_end_marker(struct original_reader *r)
 {
     const uint64_t size = r->from.size;
-    for (uint64_t at = 2; original_find(r, at, size, BYTES_LIT("\xff"), &at);) {
+    for (uint64_t at = 2; original_file_find_bytes(r, at, size, BYTES_LIT("\xff"), &at);) {
         const struct bytes next = original_bytes(r, at + 1, 3);
         if (next.n == 0) return false;
         if (next.p[0] == JPEG_END) return true;
@@ -40,22 +40,22 @@ static bool jpeg_has_end_marker(struct original_reader *r)
 
 /* Detects a text-mode transfer, which turns every LF into CR LF. In intact JPEG data, dozens of LF
  * bytes never all follow a CR by chance. */
-static bool jpeg_was_sent_as_text(struct original_reader *r)
+static bool jpeg_was_transferred_in_text_mode(struct original_reader *r)
 {
     const uint64_t               half = r->from.size / 2;
-    const struct line_end_counts n = original_count_line_ends(r, half, half + ORIGINAL_PIECE);
+    const struct line_end_counts n = original_file_count_line_ends(r, half, half + ORIGINAL_PIECE);
     return n.lf >= JPEG_LINES_MIN && n.crlf == n.lf;
 }
 
 enum cell_defect jpeg_end_check(struct original_reader *r)
 {
     const uint64_t size = r->from.size;
-    if (jpeg_was_sent_as_text(r)) return CELL_FILE_AS_TEXT;
+    if (jpeg_was_transferred_in_text_mode(r)) return CELL_FILE_AS_TEXT;
     const bool ends = bytes_eq(original_bytes(r, size - 2, 2), BYTES_LIT("\xff\xd9"));
     return ends || jpeg_has_end_marker(r) ? CELL_NONE : CELL_FILE_CUT;
 }
 
-/* --- PNG (ISO/IEC 15948, 5.3) ----------------------------------------------------------------- */
+/* --- checking that a PNG is complete (ISO/IEC 15948, 5.3) ------------------------------------- */
 
 /* The sizes in bytes of the PNG signature, and of a chunk's length, type and CRC together. */
 enum { PNG_BEGIN = 8, PNG_AROUND = 12 };
@@ -75,19 +75,19 @@ enum cell_defect png_end_check(struct original_reader *r)
     return CELL_FILE_CUT;
 }
 
-/* --- TIFF 6.0, section 2 ---------------------------------------------------------------------- */
+/* --- checking that a TIFF is complete (TIFF 6.0, section 2) ----------------------------------- */
 
 enum {
     TIFF_ENTRY = 12,
     TIFF_PAGES_MAX = 100000,
     TIFF_SHORT = 3,
     TIFF_UNCOMPRESSED = 1,
-    TIFF_VOID = 64, /* Compressed pixel data that ends in this many zero bytes counts as padded. */
+    TIFF_VOID = 64, /* This many trailing zero bytes suggest a truncated, padded image. */
 };
 
 struct tiff_reader {
     struct original_reader *r;
-    bool                    is_little;
+    bool                    is_little_endian;
 };
 /* The location, count and byte width of a directory entry's values. */
 struct tiff_tag_values {
@@ -95,13 +95,13 @@ struct tiff_tag_values {
     uint32_t n;
     size_t   width;
 };
-struct tiff_page {
+struct tiff_page_tags {
     struct tiff_tag_values columns, rows, bits, compression, samples, offsets, sizes;
 };
 
 static uint32_t tiff_read_integer(const struct tiff_reader *t, uint64_t at, size_t width)
 {
-    return original_read_integer(t->r, at, width, t->is_little);
+    return original_file_read_integer(t->r, at, width, t->is_little_endian);
 }
 
 static uint32_t tiff_tag_value_at(const struct tiff_reader *t, const struct tiff_tag_values *l,
@@ -110,7 +110,7 @@ static uint32_t tiff_tag_value_at(const struct tiff_reader *t, const struct tiff
     return i < l->n ? tiff_read_integer(t, l->at + i * (uint64_t)l->width, l->width) : 0;
 }
 
-static struct tiff_tag_values *tiff_values_of_tag(struct tiff_page *p, uint32_t tag)
+static struct tiff_tag_values *tiff_values_of_tag(struct tiff_page_tags *p, uint32_t tag)
 {
     switch (tag) {
     case 256: return &p->columns;
@@ -126,9 +126,10 @@ static struct tiff_tag_values *tiff_values_of_tag(struct tiff_page *p, uint32_t 
     }
 }
 
-static struct tiff_page tiff_read_page(const struct tiff_reader *t, uint64_t at, uint32_t entries)
+static struct tiff_page_tags tiff_read_page(const struct tiff_reader *t, uint64_t at,
+                                            uint32_t entries)
 {
-    struct tiff_page page = {0};
+    struct tiff_page_tags page = {0};
     for (uint64_t e = at + 2; entries > 0; entries--, e += TIFF_ENTRY) {
         struct tiff_tag_values *l = tiff_values_of_tag(&page, tiff_read_integer(t, e, 2));
         if (l == NULL) continue;
@@ -141,7 +142,7 @@ static struct tiff_page tiff_read_page(const struct tiff_reader *t, uint64_t at,
 
 /* Returns the size of an uncompressed page's pixel data, or UINT64_MAX if it is unknown. Some
  * programs write a wrong size for such data, and viewers calculate it instead. */
-static uint64_t tiff_uncompressed_size(const struct tiff_reader *t, const struct tiff_page *p)
+static uint64_t tiff_uncompressed_size(const struct tiff_reader *t, const struct tiff_page_tags *p)
 {
     const uint64_t line = (uint64_t)tiff_tag_value_at(t, &p->columns, 0) *
                           tiff_tag_value_at(t, &p->bits, 0) *
@@ -152,7 +153,7 @@ static uint64_t tiff_uncompressed_size(const struct tiff_reader *t, const struct
 }
 
 /* Returns true if the page's last strip or tile is completely in the file. */
-static bool tiff_pixel_data_is_complete(const struct tiff_reader *t, const struct tiff_page *p)
+static bool tiff_pixel_data_is_complete(const struct tiff_reader *t, const struct tiff_page_tags *p)
 {
     struct original_reader *r = t->r;
     const uint64_t          size = r->from.size, most = tiff_uncompressed_size(t, p);
@@ -168,7 +169,8 @@ static bool tiff_pixel_data_is_complete(const struct tiff_reader *t, const struc
     const uint64_t end = last + (n < most ? n : most);
     /* Compressed data never ends in a long run of zeros, so such a run means that a truncated file
      * was padded. */
-    return end <= size && (most != UINT64_MAX || n < TIFF_VOID || !original_ends_in_zeros(r, end));
+    return end <= size &&
+           (most != UINT64_MAX || n < TIFF_VOID || !original_file_has_zeros_before(r, end));
 }
 
 enum cell_defect tiff_end_check(struct original_reader *r)
@@ -181,7 +183,7 @@ enum cell_defect tiff_end_check(struct original_reader *r)
         const uint32_t entries = tiff_read_integer(&t, at, 2);
         const uint64_t next = at + 2 + entries * (uint64_t)TIFF_ENTRY;
         if (entries == 0 || next + 4 > r->from.size) return CELL_FILE_CUT;
-        const struct tiff_page page = tiff_read_page(&t, at, entries);
+        const struct tiff_page_tags page = tiff_read_page(&t, at, entries);
         if (!tiff_pixel_data_is_complete(&t, &page)) return CELL_FILE_CUT;
         read += entries * (uint64_t)TIFF_ENTRY + page.offsets.n * (uint64_t)page.offsets.width;
         at = tiff_read_integer(&t, next, 4);
@@ -189,7 +191,7 @@ enum cell_defect tiff_end_check(struct original_reader *r)
     return CELL_NONE;
 }
 
-/* --- OFD (GB/T 33190): a ZIP, APPNOTE 4.3.16 -------------------------------------------------- */
+/* --- checking that an OFD document (GB/T 33190) is a complete ZIP (APPNOTE 4.3.16) ------------ */
 
 enum {
     /* How many bytes at the file's end are searched for the ZIP end record. A comment of up to 64
@@ -203,9 +205,10 @@ enum cell_defect ofd_end_check(struct original_reader *r)
 {
     const uint64_t size = r->from.size, from = size < ZIP_END_WITHIN ? 0 : size - ZIP_END_WITHIN;
     uint64_t       at;
-    if (!original_find_last(r, from, size, BYTES_LIT("PK\x05\x06"), &at)) return CELL_FILE_CUT;
+    if (!original_file_find_last_bytes(r, from, size, BYTES_LIT("PK\x05\x06"), &at))
+        return CELL_FILE_CUT;
     if (size - at < ZIP_END_SIZE) return CELL_FILE_CUT;
-    const uint32_t directory = original_read_integer(r, at + ZIP_DIRECTORY_AT, 4, true);
+    const uint32_t directory = original_file_read_integer(r, at + ZIP_DIRECTORY_AT, 4, true);
     if (directory == UINT32_MAX) return CELL_NONE; /* ZIP64 is not checked. */
     return bytes_eq(original_bytes(r, directory, 4), BYTES_LIT("PK\x01\x02")) ? CELL_NONE
                                                                               : CELL_FILE_CUT;

@@ -4,8 +4,8 @@
 #include "intake/cell_defect.h"
 #include "intake/original_reader.h"
 
-/* Each returns CELL_FILE_CUT for a truncated file, CELL_FILE_AS_TEXT for one damaged by a text-mode
- * transfer, or CELL_NONE if it is intact or cannot be judged. */
+/* Each of these checks returns CELL_FILE_CUT for a truncated file, CELL_FILE_AS_TEXT for one
+ * damaged by a text-mode transfer, or CELL_NONE if the file is intact or cannot be judged. */
 enum cell_defect jpeg_end_check(struct original_reader *r);
 enum cell_defect png_end_check(struct original_reader *r);
 enum cell_defect tiff_end_check(struct original_reader *r);

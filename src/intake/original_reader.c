@@ -10,12 +10,12 @@ void original_reader_init(struct original_reader *r, const struct original_sourc
     r->n = 0;
 }
 
-static void load_window(struct original_reader *r, uint64_t at)
+static void refill_read_buffer(struct original_reader *r, uint64_t offset)
 {
-    const uint64_t left = r->from.size - at;
+    const uint64_t left = r->from.size - offset;
     const size_t   n = left < sizeof r->window ? (size_t)left : sizeof r->window;
-    r->error = r->from.read(r->from.ctx, at, r->window, n);
-    r->at = at;
+    r->error = r->from.read(r->from.ctx, offset, r->window, n);
+    r->at = offset;
     r->n = r->error == GZ_OK ? n : 0;
 }
 
@@ -26,22 +26,23 @@ struct bytes original_bytes(struct original_reader *r, uint64_t at, size_t n)
     if (r->error != GZ_OK || at >= r->from.size) return none;
     if (n > r->from.size - at) n = (size_t)(r->from.size - at);
     if (r->from.whole.n > 0) return bytes_slice(r->from.whole, (size_t)at, (size_t)at + n);
-    if (at < r->at || at + n > r->at + r->n) load_window(r, at);
+    if (at < r->at || at + n > r->at + r->n) refill_read_buffer(r, at);
     if (r->error != GZ_OK) return none;
     return (struct bytes){r->window + (at - r->at), n};
 }
 
-uint32_t original_read_integer(struct original_reader *r, uint64_t at, size_t width, bool is_little)
+uint32_t original_file_read_integer(struct original_reader *r, uint64_t at, size_t width,
+                                    bool is_little_endian)
 {
     const struct bytes b = original_bytes(r, at, width);
     uint32_t           v = 0;
     for (size_t i = 0; b.n == width && i < width; i++)
-        v = v << 8 | b.p[is_little ? width - 1 - i : i];
+        v = v << 8 | b.p[is_little_endian ? width - 1 - i : i];
     return v;
 }
 
-struct line_end_counts original_count_line_ends(struct original_reader *r, uint64_t from,
-                                                uint64_t to)
+struct line_end_counts original_file_count_line_ends(struct original_reader *r, uint64_t from,
+                                                     uint64_t to)
 {
     struct line_end_counts n = {0};
     uint8_t                last = 0;
@@ -58,68 +59,69 @@ struct line_end_counts original_count_line_ends(struct original_reader *r, uint6
     return n;
 }
 
-bool original_ends_in_zeros(struct original_reader *r, uint64_t to)
+bool original_file_has_zeros_before(struct original_reader *r, uint64_t offset)
 {
     static const uint8_t zeros[64];
-    return to >= sizeof zeros &&
-           bytes_eq(original_bytes(r, to - sizeof zeros, sizeof zeros), BYTES_OF(zeros));
+    return offset >= sizeof zeros &&
+           bytes_eq(original_bytes(r, offset - sizeof zeros, sizeof zeros), BYTES_OF(zeros));
 }
 
-/* Returns the next chunk of the file range [from, to). The chunk overlaps the following one, so
- * that a search word of `word_n` bytes can start at its last byte. */
-static struct bytes search_chunk_at(struct original_reader *r, uint64_t from, uint64_t to,
-                                    size_t word_n)
+/* Reads the next chunk of the file range [from, to). The chunk overlaps the following one by
+ * `needle_length` - 1 bytes, so that a search also finds matches that cross the boundary. */
+static struct bytes read_overlapping_chunk(struct original_reader *r, uint64_t from, uint64_t to,
+                                           size_t needle_length)
 {
-    const uint64_t n = to - from, most = ORIGINAL_PIECE + word_n - 1;
+    const uint64_t n = to - from, most = ORIGINAL_PIECE + needle_length - 1;
     return original_bytes(r, from, (size_t)(n < most ? n : most));
 }
 
 /* Returns the next chunk of [from, to) to search. It uses the rest of the buffered bytes if
  * possible, so that frequent matches do not reload the buffer each time. */
-static struct bytes next_piece(struct original_reader *r, uint64_t from, uint64_t to, size_t word_n)
+static struct bytes next_chunk_to_search(struct original_reader *r, uint64_t from, uint64_t to,
+                                         size_t needle_length)
 {
     const uint64_t end = r->at + r->n;
-    const bool     is_there = r->from.whole.n == 0 && from >= r->at && from + word_n <= end;
-    return search_chunk_at(r, from, is_there && end < to ? end : to, word_n);
+    const bool     is_there = r->from.whole.n == 0 && from >= r->at && from + needle_length <= end;
+    return read_overlapping_chunk(r, from, is_there && end < to ? end : to, needle_length);
 }
 
-bool original_find(struct original_reader *r, uint64_t from, uint64_t to, struct bytes word,
-                   uint64_t *at)
+bool original_file_find_bytes(struct original_reader *r, uint64_t from, uint64_t to,
+                              struct bytes needle, uint64_t *at)
 {
-    assert(word.n > 0 && word.n <= ORIGINAL_WORD_MAX);
+    assert(needle.n > 0 && needle.n <= ORIGINAL_WORD_MAX);
     if (to > r->from.size) to = r->from.size;
-    while (from + word.n <= to && r->error == GZ_OK) {
-        const struct bytes piece = next_piece(r, from, to, word.n);
-        const uint8_t     *found = memmem(piece.p, piece.n, word.p, word.n);
+    while (from + needle.n <= to && r->error == GZ_OK) {
+        const struct bytes piece = next_chunk_to_search(r, from, to, needle.n);
+        const uint8_t     *found = memmem(piece.p, piece.n, needle.p, needle.n);
         if (found != NULL) {
             *at = from + (uint64_t)(found - piece.p);
             return true;
         }
-        from += piece.n - (word.n - 1);
+        from += piece.n - (needle.n - 1);
     }
     return false;
 }
 
-static const uint8_t *find_last_occurrence(struct bytes piece, struct bytes word)
+static const uint8_t *find_last_occurrence(struct bytes chunk, struct bytes needle)
 {
-    for (size_t i = piece.n; i >= word.n; i--) {
-        const uint8_t *p = memrchr(piece.p, word.p[0], i - word.n + 1);
+    for (size_t i = chunk.n; i >= needle.n; i--) {
+        const uint8_t *p = memrchr(chunk.p, needle.p[0], i - needle.n + 1);
         if (p == NULL) return NULL;
-        if (memcmp(p, word.p, word.n) == 0) return p;
-        i = (size_t)(p - piece.p) + word.n;
+        if (memcmp(p, needle.p, needle.n) == 0) return p;
+        i = (size_t)(p - chunk.p) + needle.n;
     }
     return NULL;
 }
 
-bool original_find_last(struct original_reader *r, uint64_t from, uint64_t to, struct bytes word,
-                        uint64_t *at)
+bool original_file_find_last_bytes(struct original_reader *r, uint64_t from, uint64_t to,
+                                   struct bytes needle, uint64_t *at)
 {
-    assert(word.n > 0 && word.n <= ORIGINAL_WORD_MAX);
+    assert(needle.n > 0 && needle.n <= ORIGINAL_WORD_MAX);
     if (to > r->from.size) to = r->from.size;
     for (uint64_t end = to; end > from && r->error == GZ_OK;) {
         const uint64_t     begin = end - from < ORIGINAL_PIECE ? from : end - ORIGINAL_PIECE;
-        const struct bytes piece = search_chunk_at(r, begin, to, word.n);
-        const uint8_t     *found = find_last_occurrence(piece, word);
+        const struct bytes piece = read_overlapping_chunk(r, begin, to, needle.n);
+        const uint8_t     *found = find_last_occurrence(piece, needle);
         if (found != NULL) {
             *at = begin + (uint64_t)(found - piece.p);
             return true;

@@ -29,15 +29,16 @@ struct bytes original_bytes(struct original_reader *r, uint64_t at, size_t n);
 struct line_end_counts {
     uint64_t lf, crlf; /* `lf` counts all LFs, including those in CR LF. */
 };
-struct line_end_counts original_count_line_ends(struct original_reader *r, uint64_t from,
-                                                uint64_t to);
+struct line_end_counts original_file_count_line_ends(struct original_reader *r, uint64_t from,
+                                                     uint64_t to);
 /* Reads an integer of 1 to 4 bytes. Returns 0 if it is not within the file. */
-uint32_t               original_read_integer(struct original_reader *r, uint64_t at, size_t width,
-                                             bool is_little);
-/* Returns true if the 64 bytes before offset `to` are all zero. */
-bool                   original_ends_in_zeros(struct original_reader *r, uint64_t to);
-/* Find the first or last occurrence of `word` in [from, to). Return false if there is none. */
-bool original_find(struct original_reader *r, uint64_t from, uint64_t to, struct bytes word,
-                   uint64_t *at);
-bool original_find_last(struct original_reader *r, uint64_t from, uint64_t to, struct bytes word,
-                        uint64_t *at);
+uint32_t original_file_read_integer(struct original_reader *r, uint64_t at, size_t width,
+                                    bool is_little_endian);
+/* Returns true if the 64 bytes before offset `offset` are all zero. */
+bool     original_file_has_zeros_before(struct original_reader *r, uint64_t offset);
+/* Finds the first occurrence of `needle` in the file range [from, to);
+ * original_file_find_last_bytes finds the last. Both return false if there is none. */
+bool     original_file_find_bytes(struct original_reader *r, uint64_t from, uint64_t to,
+                                  struct bytes needle, uint64_t *at);
+bool     original_file_find_last_bytes(struct original_reader *r, uint64_t from, uint64_t to,
+                                       struct bytes needle, uint64_t *at);

@@ -11,18 +11,18 @@
 
 enum { FEN_POWER = -2 };
 
-void saved_head_free(struct saved_head **h)
+void spreadsheet_header_free(struct saved_head **h)
 {
     if (*h != NULL) free((*h)->arena.p);
     free(*h);
     *h = NULL;
 }
 
-/* --- the header's rows ------------------------------------------------------------------------ */
+/* --- parsing the one or two rows of column headers -------------------------------------------- */
 
 /* Reads rows near the start or end of a spreadsheet file, where headers and units are found.
  * Callers reset the reader's arena between rows that they do not keep. */
-struct outer_row_reader {
+struct spreadsheet_row_reader {
     const struct mapping   *m;
     struct charset_decoder *decoder;
     struct arena           *arena;
@@ -31,7 +31,7 @@ struct outer_row_reader {
 };
 
 /* Reads the next row; returns false at the end. An unreadable row has no cells. */
-static bool read_next_outer_row(struct outer_row_reader *r, struct bytes *rest)
+static bool read_next_spreadsheet_row(struct spreadsheet_row_reader *r, struct bytes *rest)
 {
     struct bytes row, text;
     unsigned     lines;
@@ -44,29 +44,30 @@ static bool read_next_outer_row(struct outer_row_reader *r, struct bytes *rest)
     return true;
 }
 
-/* Reads each column's unit from its header. In a two-line header, a group's unit applies to all
- * columns below it. */
-static void read_header_units(const struct bytes *upper, size_t upper_n, const struct bytes *lower,
-                              size_t n, struct saved_head *h)
+/* Reads each column's currency unit from its header. In a two-line header, a unit in the upper line
+ * applies to all columns that are grouped below it. */
+static void read_currency_units_of_headers(const struct bytes *upper_row, size_t upper_n,
+                                           const struct bytes *lower_row, size_t n,
+                                           struct saved_head *h)
 {
     struct sheet_unit group = {0};
     for (size_t i = 0; i < n; i++) {
-        const bool is_below = lower != NULL && lower[i].n > 0;
+        const bool is_below = lower_row != NULL && lower_row[i].n > 0;
         if (!is_below) group = (struct sheet_unit){0};
-        else if (i < upper_n && upper[i].n > 0) group = header_text_read(upper[i]).unit;
+        else if (i < upper_n && upper_row[i].n > 0) group = header_text_read(upper_row[i]).unit;
         h->units[i] = header_text_read(h->names[i]).unit;
         if (is_below) h->units[i] = sheet_unit_join(h->units[i], group);
     }
 }
 
-/* Returns true for a row of units under the header, which has only cells such as 元, 万元, % and
- * -. */
-static bool is_units_row(const struct outer_row_reader *r)
+/* Returns true if a row under the header holds only units, such as 元 (yuan), 万元 (10,000 yuan), %
+ * or a dash. */
+static bool row_has_only_currency_units(const struct spreadsheet_row_reader *r)
 {
     bool has_unit = false;
     for (size_t i = 0; i < r->n; i++) {
         const struct bytes cell = header_text_read(r->cells[i]).name;
-        const bool         is_unit = sheet_unit_read(cell).says != UNIT_UNSAID;
+        const bool         is_unit = sheet_unit_parse(cell).says != UNIT_UNSAID;
         if (cell.n > 0 && !is_unit && !bytes_eq(cell, BYTES_LIT("-")) &&
             !bytes_eq(cell, BYTES_LIT("%")))
             return false;
@@ -75,135 +76,142 @@ static bool is_units_row(const struct outer_row_reader *r)
     return has_unit;
 }
 
-static void apply_units_row(const struct outer_row_reader *r, size_t n, struct saved_head *h)
+static void apply_currency_units_row(const struct spreadsheet_row_reader *r, size_t columns_n,
+                                     struct saved_head *h)
 {
-    if (!is_units_row(r)) return;
-    for (size_t i = 0; i < n && i < r->n; i++)
-        h->units[i] = sheet_unit_join(h->units[i], sheet_unit_read(r->cells[i]));
+    if (!row_has_only_currency_units(r)) return;
+    for (size_t i = 0; i < columns_n && i < r->n; i++)
+        h->units[i] = sheet_unit_join(h->units[i], sheet_unit_parse(r->cells[i]));
     h->rows++;
 }
 
-static enum gz_err parse_header_rows(struct outer_row_reader *r, struct bytes rest,
+static enum gz_err parse_header_rows(struct spreadsheet_row_reader *r, struct bytes rest,
                                      const struct batch_header_location *where,
                                      struct saved_head                  *h)
 {
     struct bytes upper[BATCH_CELLS_MAX] = {0}, lower[BATCH_CELLS_MAX] = {0};
     size_t       upper_n, n;
-    for (size_t i = 0; i <= where->above; i++) {
+    for (size_t i = 0; i <= where->rows_above; i++) {
         r->arena->n = 0;
-        if (!read_next_outer_row(r, &rest)) return GZ_MALFORMED;
+        if (!read_next_spreadsheet_row(r, &rest)) return GZ_MALFORMED;
     }
     n = upper_n = r->n;
     memcpy(upper, r->cells, n * sizeof *upper);
     memcpy(h->names, r->cells, n * sizeof *upper);
-    if (where->rows > 1) {
-        if (!read_next_outer_row(r, &rest)) return GZ_MALFORMED;
+    if (where->header_rows > 1) {
+        if (!read_next_spreadsheet_row(r, &rest)) return GZ_MALFORMED;
         memcpy(lower, r->cells, r->n * sizeof *lower);
         n = batch_head_merge_two_rows(upper, upper_n, lower, r->n, h->names);
     }
-    read_header_units(upper, upper_n, where->rows > 1 ? lower : NULL, n, h);
-    if (read_next_outer_row(r, &rest)) apply_units_row(r, n, h);
+    read_currency_units_of_headers(upper, upper_n, where->header_rows > 1 ? lower : NULL, n, h);
+    if (read_next_spreadsheet_row(r, &rest)) apply_currency_units_row(r, n, h);
     return batch_header_match(r->m, h->names, n, &h->header).what == CELL_NONE ? GZ_OK
                                                                                : GZ_MALFORMED;
 }
 
-enum gz_err saved_head_read(const struct mapping *m, struct bytes rows,
-                            const struct batch_header_location *where, struct saved_head **out)
+enum gz_err spreadsheet_header_parse(const struct mapping *m, struct bytes rows,
+                                     const struct batch_header_location *location,
+                                     struct saved_head                 **out)
 {
-    DEFER(charset_close) struct charset_decoder *decoder = NULL;
-    DEFER(saved_head_free) struct saved_head    *h = calloc(1, sizeof *h);
+    DEFER(charset_close) struct charset_decoder      *decoder = NULL;
+    DEFER(spreadsheet_header_free) struct saved_head *h = calloc(1, sizeof *h);
     if (h == NULL) return GZ_MEMORY;
-    h->line = where->line;
-    h->above = where->above;
-    h->rows = where->rows;
+    h->line = location->line;
+    h->above = location->rows_above;
+    h->rows = location->header_rows;
     h->arena = (struct arena){.p = malloc(ROW_MEMORY), .cap = ROW_MEMORY};
     if (h->arena.p == NULL) return GZ_MEMORY;
     TRY(charset_open(m->charset, &decoder));
-    struct outer_row_reader r = {.m = m, .decoder = decoder, .arena = &h->arena};
-    TRY(parse_header_rows(&r, rows, where, h));
+    struct spreadsheet_row_reader r = {.m = m, .decoder = decoder, .arena = &h->arena};
+    TRY(parse_header_rows(&r, rows, location, h));
     *out = h;
     h = NULL;
     return GZ_OK;
 }
 
-/* --- the unit of amounts ---------------------------------------------------------------------- */
+/* --- finding and applying the currency unit of the amounts ------------------------------------ */
 
 /* The unit of amounts that the file states, such as 万元 (10,000 yuan), and where. Error messages
  * give the row's number instead of quoting the row, because a title may name people. */
-struct stated_amount_unit {
+struct stated_currency_unit {
     struct sheet_unit unit;
-    unsigned          row; /* The first row that states the unit; 0 for the sheet's name. */
+    /* The first row that states the currency unit; 0 if the sheet's name does. */
+    unsigned          row;
     /* If the unit is UNIT_UNKNOWN, the text that was not understood. */
-    char              words[48];
+    char              unknown_text[48];
 };
 
-static void merge_stated_unit(struct stated_amount_unit *all, struct sheet_unit one,
-                              struct bytes text, unsigned row)
+static void merge_stated_currency_unit(struct stated_currency_unit *stated, struct sheet_unit unit,
+                                       struct bytes text, unsigned row)
 {
-    const struct sheet_unit both = sheet_unit_join(all->unit, one);
-    if (both.says == all->unit.says && both.power == all->unit.power) return;
-    *all = (struct stated_amount_unit){.unit = both, .row = row};
-    const struct bytes words = sheet_unit_unknown_text(text);
-    if (words.n > 0 && words.n < sizeof all->words) memcpy(all->words, words.p, words.n);
+    const struct sheet_unit both = sheet_unit_join(stated->unit, unit);
+    if (both.says == stated->unit.says && both.power == stated->unit.power) return;
+    *stated = (struct stated_currency_unit){.unit = both, .row = row};
+    const struct bytes unknown_text = sheet_unit_find_unrecognised(text);
+    if (unknown_text.n > 0 && unknown_text.n < sizeof stated->unknown_text)
+        memcpy(stated->unknown_text, unknown_text.p, unknown_text.n);
 }
 
-static void collect_unit_from_text(struct stated_amount_unit *all, struct bytes text,
-                                   enum sheet_unit_kind least, unsigned row)
+static void find_currency_unit_in_text(struct stated_currency_unit *stated, struct bytes text,
+                                       enum sheet_unit_kind min_kind, unsigned row)
 {
     const struct sheet_unit one = sheet_unit_stated(text);
-    if (one.says >= least) merge_stated_unit(all, one, text, row);
+    if (one.says >= min_kind) merge_stated_currency_unit(stated, one, text, row);
 }
 
-/* Takes the unit of amounts from a table's title, such as 3月还款（万元）, "March repayments
- * (10,000 yuan)". A title is alone in its row, unlike a label such as 注册资本（万元）, which has
- * its amount beside it. */
-static void collect_unit_from_title(struct stated_amount_unit *all, struct bytes text, unsigned row)
+/* Finds a currency unit in a table's title, such as "March repayments (10,000 yuan)". A cell counts
+ * as a title only if it is alone in its row; otherwise it may label an amount in the next cell. */
+static void find_currency_unit_in_title(struct stated_currency_unit *combined, struct bytes text,
+                                        unsigned row)
 {
     const struct sheet_unit unit = header_text_read(text).unit;
     struct sheet_unit       stated = sheet_unit_stated(text);
     if (stated.says == UNIT_UNCLEAR && unit.says > UNIT_UNCLEAR) stated = unit;
-    merge_stated_unit(all, stated, text, row);
+    merge_stated_currency_unit(combined, stated, text, row);
 }
 
-static size_t count_filled_row_cells(const struct outer_row_reader *r)
+static size_t count_filled_row_cells(const struct spreadsheet_row_reader *r)
 {
     size_t n = 0;
     for (size_t i = 0; i < r->n; i++) n += r->cells[i].n > 0;
     return n;
 }
 
-/* Collects the units of amounts that are stated above the table, or in ignored cells of the header
- * row. */
-static void collect_units_above_table(struct outer_row_reader *r, struct bytes rows,
-                                      const struct saved_head *h, struct stated_amount_unit *all)
+/* Finds currency units that are written above the table, or in the headers of columns that the
+ * mapping ignores. */
+static void find_currency_units_above_table(struct spreadsheet_row_reader *r, struct bytes rows,
+                                            const struct saved_head     *h,
+                                            struct stated_currency_unit *stated)
 {
     const size_t used = r->arena->n;
-    for (size_t i = 0; i < h->above && read_next_outer_row(r, &rows); i++, r->arena->n = used)
+    for (size_t i = 0; i < h->above && read_next_spreadsheet_row(r, &rows); i++, r->arena->n = used)
         for (size_t j = 0; j < r->n; j++)
             if (count_filled_row_cells(r) == 1)
-                collect_unit_from_title(all, r->cells[j], (unsigned)i + 1);
-            else collect_unit_from_text(all, r->cells[j], UNIT_UNCLEAR, (unsigned)i + 1);
+                find_currency_unit_in_title(stated, r->cells[j], (unsigned)i + 1);
+            else find_currency_unit_in_text(stated, r->cells[j], UNIT_UNCLEAR, (unsigned)i + 1);
     for (size_t i = 0; i < h->header.passed_n; i++)
-        collect_unit_from_text(all, h->names[h->header.passed[i]], UNIT_YUAN,
-                               (unsigned)h->above + 1);
+        find_currency_unit_in_text(stated, h->names[h->header.passed[i]], UNIT_YUAN,
+                                   (unsigned)h->above + 1);
 }
 
-/* Collects the units of amounts that a row states. In a data row, only cells outside the mapped
- * columns count. */
-static void collect_units_in_row(const struct outer_row_reader *r, const struct saved_head *h,
-                                 struct stated_amount_unit *all)
+/* Finds currency units that are written in a row. In a data row, only the cells outside the mapped
+ * columns are searched. */
+static void find_currency_units_in_row(const struct spreadsheet_row_reader *r,
+                                       const struct saved_head             *h,
+                                       struct stated_currency_unit         *stated)
 {
     const struct batch_header *at = &h->header;
     if (table_row_is(r->cells, r->n, at->event) != CELL_NONE) {
-        for (size_t i = 0; i < r->n; i++) collect_unit_from_text(all, r->cells[i], UNIT_UNCLEAR, 0);
+        for (size_t i = 0; i < r->n; i++)
+            find_currency_unit_in_text(stated, r->cells[i], UNIT_UNCLEAR, 0);
         return;
     }
     for (size_t i = 0; i < at->blank_n && at->blank[i] < r->n; i++)
-        collect_unit_from_text(all, r->cells[at->blank[i]], UNIT_YUAN, 0);
+        find_currency_unit_in_text(stated, r->cells[at->blank[i]], UNIT_YUAN, 0);
     for (size_t i = 0; i < at->passed_n && at->passed[i] < r->n; i++)
-        collect_unit_from_text(all, r->cells[at->passed[i]], UNIT_YUAN, 0);
+        find_currency_unit_in_text(stated, r->cells[at->passed[i]], UNIT_YUAN, 0);
     for (size_t i = at->cells_n; i < r->n; i++)
-        collect_unit_from_text(all, r->cells[i], UNIT_YUAN, 0);
+        find_currency_unit_in_text(stated, r->cells[i], UNIT_YUAN, 0);
 }
 
 /* Returns the last SAVED_EDGE_ROWS lines of the text. */
@@ -215,20 +223,23 @@ static struct bytes last_lines_of_table(struct bytes rows)
     return bytes_slice(rows, from, rows.n);
 }
 
-static void collect_units_around_data(struct outer_row_reader *r, struct bytes rows,
-                                      const struct saved_head *h, struct stated_amount_unit *all)
+static void find_currency_units_around_data(struct spreadsheet_row_reader *r, struct bytes rows,
+                                            const struct saved_head     *h,
+                                            struct stated_currency_unit *stated)
 {
     const size_t used = r->arena->n;
-    for (size_t i = 0; i < h->above + h->rows && read_next_outer_row(r, &rows); i++)
+    for (size_t i = 0; i < h->above + h->rows && read_next_spreadsheet_row(r, &rows); i++)
         r->arena->n = used;
     struct bytes rest = rows, end = last_lines_of_table(rows);
-    for (size_t i = 0; i < SAVED_EDGE_ROWS && read_next_outer_row(r, &rest);
+    for (size_t i = 0; i < SAVED_EDGE_ROWS && read_next_spreadsheet_row(r, &rest);
          i++, r->arena->n = used)
-        collect_units_in_row(r, h, all);
-    for (; read_next_outer_row(r, &end); r->arena->n = used) collect_units_in_row(r, h, all);
+        find_currency_units_in_row(r, h, stated);
+    for (; read_next_spreadsheet_row(r, &end); r->arena->n = used)
+        find_currency_units_in_row(r, h, stated);
 }
 
-static enum gz_err reject_stated_unit(const struct stated_amount_unit *s, struct batch_refusal *why)
+static enum gz_err reject_unusable_currency_unit(const struct stated_currency_unit *s,
+                                                 struct batch_refusal              *why)
 {
     char place[40] = "工作表的名称";
     if (s->row > 0) (void)snprintf(place, sizeof place, "第 %u 行", s->row);
@@ -240,8 +251,8 @@ static enum gz_err reject_stated_unit(const struct stated_amount_unit *s, struct
         return batch_refuse_with_hint(why, CELL_UNIT,
                                       "%s的金额单位“%s”无法识别：请将金额换算为元或万元，"
                                       "写明“单位：元”或“单位：万元”，再重新提交",
-                                      place, s->words);
-    case UNIT_DIFFERS:
+                                      place, s->unknown_text);
+    case UNIT_CONFLICTING:
         return batch_refuse_with_hint(
             why, CELL_UNIT, "金额的单位有两种，其中一处在%s：请只保留一种，与表中的金额相符",
             place);
@@ -254,14 +265,17 @@ static enum gz_err reject_stated_unit(const struct stated_amount_unit *s, struct
 }
 
 /* Returns true if the column holds an amount and the file has that column. */
-static bool is_money(const struct mapping *m, const struct saved_head *h, size_t column)
+static bool is_amount_column_in_file(const struct mapping *m, const struct saved_head *h,
+                                     size_t column)
 {
     return mapping_field(m, column)->type == FIELD_MONEY && h->header.cell[column] != BATCH_NO_CELL;
 }
 
-/* Appends the unit of amounts to a column's header, because rejected rows are corrected and
- * resubmitted without the table's title, which stated the unit. */
-static enum gz_err append_unit_to_header(struct saved_head *h, size_t cell, struct sheet_unit unit)
+/* Appends the table's currency unit to a column's header. Rejected rows are corrected and
+ * resubmitted with these headers but without the table's title, so the unit would otherwise be
+ * lost. */
+static enum gz_err append_currency_unit_to_header(struct saved_head *h, size_t cell,
+                                                  struct sheet_unit unit)
 {
     const struct bytes name = h->names[cell], by = bytes_str(sheet_unit_name(unit));
     const struct bytes open = BYTES_LIT("（"), close = BYTES_LIT("）");
@@ -276,9 +290,9 @@ static enum gz_err append_unit_to_header(struct saved_head *h, size_t cell, stru
     return GZ_OK;
 }
 
-static enum gz_err apply_unit_to_column(const struct mapping *m, size_t column,
-                                        struct saved_head *h, struct conversion *c,
-                                        struct batch_refusal *why)
+static enum gz_err apply_currency_unit_to_column(const struct mapping *m, size_t column,
+                                                 struct saved_head *h, struct conversion *c,
+                                                 struct batch_refusal *why)
 {
     const size_t            cell = h->header.cell[column];
     const struct sheet_unit own = h->units[cell], unit = sheet_unit_join(own, h->unit);
@@ -300,21 +314,24 @@ static enum gz_err apply_unit_to_column(const struct mapping *m, size_t column,
     if (c->fen || unit.power == 0) return GZ_OK;
     c->power = unit.power;
     c->sheet = SHEET_MONEY;
-    return own.says == UNIT_UNSAID ? append_unit_to_header(h, cell, unit) : GZ_OK;
+    return own.says == UNIT_UNSAID ? append_currency_unit_to_header(h, cell, unit) : GZ_OK;
 }
 
-/* Rejects the file if a unit stated below or beside the table differs from the one in effect. Such
- * a unit is never applied, because it is easily overlooked and may belong to another table. */
-static enum gz_err check_units_around_data(const struct mapping *m, const struct saved_head *h,
-                                           const struct stated_amount_unit *below,
-                                           const struct mapping_column     *columns,
-                                           struct batch_refusal            *why)
+/* Rejects the file if a currency unit written below or beside the table differs from the unit used
+ * for its amounts. A unit in that position is never applied, because it is easily overlooked and
+ * may belong to another table. */
+static enum gz_err check_currency_units_around_data(const struct mapping              *m,
+                                                    const struct saved_head           *h,
+                                                    const struct stated_currency_unit *below,
+                                                    const struct mapping_column       *columns,
+                                                    struct batch_refusal              *why)
 {
     if (below->unit.says == UNIT_UNSAID) return GZ_OK;
     for (size_t i = 0; i < m->columns_n; i++) {
         const struct conversion *c = &columns[i].conversion;
         const int                power = c->fen ? FEN_POWER : c->power;
-        if (!is_money(m, h, i) || (below->unit.says == UNIT_YUAN && below->unit.power == power))
+        if (!is_amount_column_in_file(m, h, i) ||
+            (below->unit.says == UNIT_YUAN && below->unit.power == power))
             continue;
         return batch_refuse_with_hint(
             why, CELL_UNIT,
@@ -324,12 +341,14 @@ static enum gz_err check_units_around_data(const struct mapping *m, const struct
     return GZ_OK;
 }
 
-static enum gz_err apply_units_to_columns(const struct mapping *m, struct saved_head *h,
-                                          struct mapping_column *columns, struct batch_refusal *why)
+static enum gz_err apply_currency_units_to_columns(const struct mapping *m, struct saved_head *h,
+                                                   struct mapping_column *columns,
+                                                   struct batch_refusal  *why)
 {
     for (size_t i = 0; i < m->columns_n; i++) {
         if (h->header.cell[i] == BATCH_NO_CELL) continue;
-        if (is_money(m, h, i)) TRY(apply_unit_to_column(m, i, h, &columns[i].conversion, why));
+        if (is_amount_column_in_file(m, h, i))
+            TRY(apply_currency_unit_to_column(m, i, h, &columns[i].conversion, why));
         if (header_text_read(h->names[h->header.cell[i]]).is_percent)
             columns[i].conversion.rate = RATE_PERCENT;
     }
@@ -337,47 +356,49 @@ static enum gz_err apply_units_to_columns(const struct mapping *m, struct saved_
 }
 
 /* Returns true if every amount column states its own unit. */
-static bool all_amounts_have_units(const struct mapping *m, const struct saved_head *h)
+static bool all_amount_columns_state_unit(const struct mapping *m, const struct saved_head *h)
 {
     bool all = true;
     for (size_t i = 0; i < m->columns_n; i++)
-        if (is_money(m, h, i)) all &= h->units[h->header.cell[i]].says != UNIT_UNSAID;
+        if (is_amount_column_in_file(m, h, i))
+            all &= h->units[h->header.cell[i]].says != UNIT_UNSAID;
     return all;
 }
 
 static bool has_amount_columns(const struct mapping *m, const struct saved_head *h)
 {
-    bool has = m->corrects_field >= 0;
-    for (size_t i = 0; i < m->columns_n; i++) has |= is_money(m, h, i);
-    return has;
+    bool is_found = m->corrects_field >= 0;
+    for (size_t i = 0; i < m->columns_n; i++) is_found |= is_amount_column_in_file(m, h, i);
+    return is_found;
 }
 
-enum gz_err saved_head_apply_units(const struct mapping *m, struct bytes rows, struct bytes sheet,
-                                   struct saved_head *h, struct mapping_column *columns,
-                                   struct batch_refusal *why)
+enum gz_err spreadsheet_header_apply_units(const struct mapping *m, struct bytes rows,
+                                           struct bytes sheet_name, struct saved_head *h,
+                                           struct mapping_column *columns,
+                                           struct batch_refusal  *why)
 {
     DEFER(charset_close) struct charset_decoder *decoder = NULL;
-    struct stated_amount_unit                    said = {0}, below = {0};
+    struct stated_currency_unit                  stated = {0}, below = {0};
     if (!has_amount_columns(m, h)) return GZ_OK;
     TRY(charset_open(m->charset, &decoder));
-    struct outer_row_reader r = {.m = m, .decoder = decoder, .arena = &h->arena};
-    collect_units_above_table(&r, rows, h, &said);
-    collect_unit_from_title(&said, sheet, 0);
-    /* A title with an ambiguous unit does not matter if all amount columns state their own
-     * units. */
-    if (said.unit.says == UNIT_UNCLEAR && all_amounts_have_units(m, h))
-        said.unit.says = UNIT_UNSAID;
-    if (said.unit.says != UNIT_UNSAID && said.unit.says != UNIT_YUAN)
-        return reject_stated_unit(&said, why);
-    /* A file of corrections holds each new value as text, so no unit such as 万元 (10,000 yuan) can
-     * be applied to it. */
-    if (m->corrects_field >= 0 && said.unit.power != 0)
+    struct spreadsheet_row_reader r = {.m = m, .decoder = decoder, .arena = &h->arena};
+    find_currency_units_above_table(&r, rows, h, &stated);
+    find_currency_unit_in_title(&stated, sheet_name, 0);
+    /* If every amount column states its own currency unit, an ambiguous unit in the table's title
+     * does not matter. */
+    if (stated.unit.says == UNIT_UNCLEAR && all_amount_columns_state_unit(m, h))
+        stated.unit.says = UNIT_UNSAID;
+    if (stated.unit.says != UNIT_UNSAID && stated.unit.says != UNIT_YUAN)
+        return reject_unusable_currency_unit(&stated, why);
+    /* A file that corrects earlier records holds each new value as text, so its amounts cannot be
+     * scaled by a unit such as 万元 (10,000 yuan). */
+    if (m->corrects_field >= 0 && stated.unit.power != 0)
         return batch_refuse_with_hint(
             why, CELL_UNIT, "表格写明以%s为单位，而更正后的金额须以元写：请换算后删去该说明",
-            sheet_unit_name(said.unit));
-    h->unit = said.unit;
-    TRY(apply_units_to_columns(m, h, columns, why));
-    collect_units_around_data(&r, rows, h, &below);
-    if (below.unit.says == UNIT_UNCLEAR && said.unit.says != UNIT_UNSAID) return GZ_OK;
-    return check_units_around_data(m, h, &below, columns, why);
+            sheet_unit_name(stated.unit));
+    h->unit = stated.unit;
+    TRY(apply_currency_units_to_columns(m, h, columns, why));
+    find_currency_units_around_data(&r, rows, h, &below);
+    if (below.unit.says == UNIT_UNCLEAR && stated.unit.says != UNIT_UNSAID) return GZ_OK;
+    return check_currency_units_around_data(m, h, &below, columns, why);
 }

@@ -3,11 +3,11 @@
  * name. */
 #pragma once
 #include "intake/batch_head.h"
-#include "intake/batch_refusal.h"
-#include "intake/sheet_unit.h"
+#include "intake/batch_file_refusal.h"
+#include "intake/sheet_currency_unit.h"
 
 enum {
-    /* This many rows at the table's start and end are searched for a unit of amounts that is stated
+    /* How many rows at a table's start and end are searched for a currency unit that is stated
      * below or beside the data. */
     SAVED_EDGE_ROWS = 20
 };
@@ -20,17 +20,21 @@ struct saved_head {
     /* The column headers that are shown with rejected rows, with the table's unit of amounts
      * appended. */
     struct bytes        names[BATCH_CELLS_MAX];
-    struct sheet_unit   units[BATCH_CELLS_MAX]; /* The unit in each column's header. */
-    struct sheet_unit   unit;                   /* The unit stated for the whole table. */
+    /* The currency unit, if any, in each column's header. */
+    struct sheet_unit   units[BATCH_CELLS_MAX];
+    /* The currency unit that the file states for the whole table. */
+    struct sheet_unit   unit;
 };
-/* Parses the header row of a spreadsheet file, at the position `where`. `m` must already have the
- * file's format and delimiter, as batch_head_find detected them. */
-enum gz_err saved_head_read(const struct mapping *m, struct bytes rows,
-                            const struct batch_header_location *where, struct saved_head **out);
-void        saved_head_free(struct saved_head **h); /* Frees *h and sets it to NULL. */
-/* Applies the units that the file states to the conversions in `columns`. `sheet` is the
- * worksheet's name. Returns GZ_MALFORMED if the units conflict, are unclear, or name a foreign
- * currency. */
-enum gz_err saved_head_apply_units(const struct mapping *m, struct bytes rows, struct bytes sheet,
-                                   struct saved_head *h, struct mapping_column *columns,
-                                   struct batch_refusal *why);
+/* Parses the header row of a spreadsheet file, at the position `location`. `m` must already have
+ * the file's format and delimiter, as batch_head_find_header_row detected them. */
+enum gz_err spreadsheet_header_parse(const struct mapping *m, struct bytes rows,
+                                     const struct batch_header_location *location,
+                                     struct saved_head                 **out);
+void        spreadsheet_header_free(struct saved_head **h); /* Frees *h and sets it to NULL. */
+/* Finds the currency units that the file states, such as 10,000 yuan, and makes the amount columns
+ * in `columns` scale their values accordingly. Returns GZ_MALFORMED if the units conflict, are
+ * unclear, or name a foreign currency. */
+enum gz_err spreadsheet_header_apply_units(const struct mapping *m, struct bytes rows,
+                                           struct bytes sheet_name, struct saved_head *h,
+                                           struct mapping_column *columns,
+                                           struct batch_refusal  *why);

@@ -24,8 +24,8 @@ enum sheet_cell {
     SHEET_DAY,
     SHEET_TIME
 };
-/* This marker replaces a workbook number whose cell format displays something other than its
- * value. */
+/* This text ("#format") is imported in place of a workbook number whose cell format displays
+ * something other than the stored value. */
 #define SHEET_UNTOLD "#格式"
 enum rate_unit { RATE_PERCENT, RATE_FRACTION };
 
@@ -41,10 +41,10 @@ void        sheet_cut_yuan(struct bytes *text);
  * sheet_read_rate, it allocates the result in the arena (at most 80 bytes), leaves a text that is
  * not a number unchanged, and fails only with GZ_MEMORY. */
 enum gz_err sheet_read_money(struct bytes *text, struct arena *arena);
-/* Converts a number in units of 10^power yuan to an amount. Sets *what to CELL_UNIT_PLACES if the
+/* Converts a number in units of 10^power yuan to an amount. Sets *defect to CELL_UNIT_PLACES if the
  * result has fractions of a fen or is too large. */
 enum gz_err sheet_scale_money(int power, struct bytes *text, struct arena *arena,
-                              enum cell_defect *what);
+                              enum cell_defect *defect);
 /* Formats a rate as a percentage with at least two decimals. A % sign in the text overrides
  * `unit`. */
 enum gz_err sheet_read_rate(enum rate_unit unit, struct bytes *text, struct arena *arena);

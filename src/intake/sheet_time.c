@@ -14,14 +14,14 @@ enum {
     MADE_SIZE = 72,
 };
 
-/* --- normalising to ASCII --------------------------------------------------------------------- */
+/* --- converting Chinese dates and times to ASCII text ----------------------------------------- */
 
-/* Maps each date or time word to one letter, so that 2026年3月5日 下午3时30分 becomes
- * 2026Y3M5Dp3h30m. */
+/* Maps each Chinese date or time word, such as 年 (year) or 下午 (afternoon), to one ASCII letter,
+ * so that a date becomes a text like 2026Y3M5Dp3h30m. */
 static const struct {
     struct bytes word;
     char         letter;
-} words[] = {
+} date_terms[] = {
     {BYTES_LIT("年"), 'Y'},   {BYTES_LIT("月"), 'M'},     {BYTES_LIT("日"), 'D'},
     {BYTES_LIT("号"), 'D'},   {BYTES_LIT("天"), 'D'},     {BYTES_LIT("时"), 'h'},
     {BYTES_LIT("時"), 'h'},   {BYTES_LIT("点"), 'h'},     {BYTES_LIT("點"), 'h'},
@@ -39,18 +39,18 @@ static const struct {
     {BYTES_LIT("\t"), ' '},   {BYTES_LIT("\u3000"), ' '}, {BYTES_LIT("\u00a0"), ' '},
 };
 
-static char take_date_word_as_letter(struct bytes *text)
+static char abbreviate_next_date_word(struct bytes *text)
 {
-    for (size_t i = 0; i < COUNT_OF(words); i++)
-        if (bytes_starts(*text, words[i].word)) {
-            *text = bytes_slice(*text, words[i].word.n, text->n);
-            return words[i].letter;
+    for (size_t i = 0; i < COUNT_OF(date_terms); i++)
+        if (bytes_starts(*text, date_terms[i].word)) {
+            *text = bytes_slice(*text, date_terms[i].word.n, text->n);
+            return date_terms[i].letter;
         }
     return 0;
 }
 
 /* Parses one Chinese numeral: 0 to 9 for 〇 to 九, or 10 for 十. Returns -1 if there is none. */
-static int take_chinese_digit(struct bytes *text)
+static int parse_chinese_digit(struct bytes *text)
 {
     static const struct {
         struct bytes word;
@@ -69,19 +69,20 @@ static int take_chinese_digit(struct bytes *text)
 
 enum { CHINESE_DIGITS = 4 }; /* The most digits in a number, as in a year. */
 
-/* Converts a Chinese number to ASCII digits: 二〇二六 is 2026, 十五 is 15, 二十 is 20. Returns the
- * digit count, or 0 if there is no such number. */
-static size_t take_chinese_number(struct bytes *text, char out[CHINESE_DIGITS])
+/* Converts a number in Chinese numerals to ASCII digits. It may be written digit by digit, as in
+ * 二〇二六 (2026), or with the character for ten, as in 十五 (15). Returns the digit count, or 0 if
+ * there is no such number. */
+static size_t parse_chinese_number(struct bytes *text, char out[CHINESE_DIGITS])
 {
     enum { TEN = 10 };
     size_t n = 0;
-    int    d = take_chinese_digit(text);
-    for (; d >= 0 && d < TEN && n < CHINESE_DIGITS; d = take_chinese_digit(text))
+    int    d = parse_chinese_digit(text);
+    for (; d >= 0 && d < TEN && n < CHINESE_DIGITS; d = parse_chinese_digit(text))
         out[n++] = (char)('0' + d);
     if (d < 0) return n;
     if (d != TEN || n > 1) return 0;
     if (n == 0) out[n++] = '1';
-    d = take_chinese_digit(text);
+    d = parse_chinese_digit(text);
     if (d >= TEN || d == 0) return 0;
     out[n++] = (char)('0' + (d < 0 ? 0 : d));
     return n;
@@ -102,9 +103,10 @@ static void append_date_char(struct ascii_date_text *s, char c)
 }
 
 /* Takes an ASCII or full-width digit and returns it as ASCII, or 0 if there is none. */
-static char take_digit(struct bytes *text)
+static char consume_digit_as_ascii(struct bytes *text)
 {
-    /* The UTF-8 prefix of ０ to ９, whose last byte is 0x90 to 0x99. */
+    /* The first two UTF-8 bytes of the full-width digits ０ to ９. Their third byte is 0x90 to
+     * 0x99. */
     const struct bytes wide = BYTES_LIT("\xef\xbc");
     const size_t       n = ascii_is_digit(text->p[0]) ? 1 : 3;
     if (n > text->n ||
@@ -123,10 +125,10 @@ static bool normalise_date_to_ascii(struct bytes text, struct ascii_date_text *o
     if (text.n > TEXT_MAX) return false;
     while (text.n > 0) {
         char   digits[CHINESE_DIGITS];
-        char   c = take_digit(&text);
+        char   c = consume_digit_as_ascii(&text);
         size_t n = 1;
-        if (c == 0) c = take_date_word_as_letter(&text);
-        if (c == 0) n = take_chinese_number(&text, digits);
+        if (c == 0) c = abbreviate_next_date_word(&text);
+        if (c == 0) n = parse_chinese_number(&text, digits);
         if (n == 0) return false;
         if (c != 0) append_date_char(out, c);
         for (size_t i = 0; i < n && c == 0; i++) append_date_char(out, digits[i]);
@@ -136,16 +138,16 @@ static bool normalise_date_to_ascii(struct bytes text, struct ascii_date_text *o
     return true;
 }
 
-/* --- reading ---------------------------------------------------------------------------------- */
+/* --- parsing the normalised text into a date and time ----------------------------------------- */
 
-struct moment {
+struct parsed_date_time {
     struct date day;
     int         hour, minute, second;
     char        fraction[FRACTION_MAX + 1]; /* The digits of the fraction of a second, or "". */
     bool        has_time, has_seconds;
 };
 
-static bool take_expected_char(struct ascii_date_text *s, char c)
+static bool consume_expected_char(struct ascii_date_text *s, char c)
 {
     if (c == 0 || s->p[s->at] != c) return false;
     s->at++;
@@ -159,47 +161,48 @@ static size_t count_digits(const struct ascii_date_text *s)
     return n;
 }
 
-/* Parses a number of `min` to `max` digits, leaving any further digits unread. */
-static bool take_number(struct ascii_date_text *s, size_t min, size_t max, int *out)
+/* Parses a number of `min_digits` to `max_digits` digits, leaving any further digits unread. */
+static bool parse_digits(struct ascii_date_text *s, size_t min_digits, size_t max_digits, int *out)
 {
-    const size_t there = count_digits(s), n = there < max ? there : max;
-    if (there < min) return false;
+    const size_t there = count_digits(s), n = there < max_digits ? there : max_digits;
+    if (there < min_digits) return false;
     *out = 0;
     for (size_t i = 0; i < n; i++) *out = *out * 10 + (s->p[s->at++] - '0');
     return true;
 }
 
 /* Parses a date such as 2026/3/5, 2026-03-05, 2026.3.5, 2026Y3M5D or 20260305. */
-static bool take_day(struct ascii_date_text *s, struct date *out)
+static bool parse_date(struct ascii_date_text *s, struct date *out)
 {
-    if (!take_number(s, 4, 4, &out->year)) return false;
+    if (!parse_digits(s, 4, 4, &out->year)) return false;
     const char mark = s->p[s->at];
     if (ascii_is_digit((uint8_t)mark))
-        return take_number(s, 2, 2, &out->month) && take_number(s, 2, 2, &out->day);
+        return parse_digits(s, 2, 2, &out->month) && parse_digits(s, 2, 2, &out->day);
     if (mark == 0 || strchr("/-.Y", mark) == NULL) return false;
     s->at++;
-    const bool has_words = mark == 'Y';
-    if (!take_number(s, 1, 2, &out->month)) return false;
-    if (has_words ? !take_expected_char(s, 'M') : !take_expected_char(s, mark)) return false;
-    return take_number(s, 1, 2, &out->day) && (take_expected_char(s, 'D') || !has_words);
+    const bool has_unit_letters = mark == 'Y';
+    if (!parse_digits(s, 1, 2, &out->month)) return false;
+    if (has_unit_letters ? !consume_expected_char(s, 'M') : !consume_expected_char(s, mark))
+        return false;
+    return parse_digits(s, 1, 2, &out->day) && (consume_expected_char(s, 'D') || !has_unit_letters);
 }
 
 /* Parses an optional weekday such as 星期四. Returns false if it does not match the date, since the
  * writer then meant another date. */
-static bool take_weekday(struct ascii_date_text *s, struct date d)
+static bool parse_and_check_weekday(struct ascii_date_text *s, struct date d)
 {
     enum { WEEK = 7, MONDAY = 4 }; /* Day 4 of the epoch, 1970-01-05, is a Monday. */
     int n = 0;
-    take_expected_char(s, ' ');
-    if (!take_expected_char(s, 'w')) return true;
-    if (take_expected_char(s, 'D')) n = WEEK;
-    else if (!take_number(s, 1, 1, &n)) return false;
+    consume_expected_char(s, ' ');
+    if (!consume_expected_char(s, 'w')) return true;
+    if (consume_expected_char(s, 'D')) n = WEEK;
+    else if (!parse_digits(s, 1, 1, &n)) return false;
     return date_is_real(d) && (date_to_days(d) - MONDAY + 1) % WEEK == n % WEEK;
 }
 
-static bool take_fraction(struct ascii_date_text *s, struct moment *m)
+static bool parse_second_fraction(struct ascii_date_text *s, struct parsed_date_time *m)
 {
-    if (!take_expected_char(s, '.')) return true;
+    if (!consume_expected_char(s, '.')) return true;
     const size_t n = count_digits(s);
     if (n == 0 || n > FRACTION_MAX) return false;
     memcpy(m->fraction, s->p + s->at, n);
@@ -209,76 +212,80 @@ static bool take_fraction(struct ascii_date_text *s, struct moment *m)
 }
 
 /* Parses a time without separators: 093015 or 0930. */
-static bool take_unseparated_time(struct ascii_date_text *s, struct moment *m)
+static bool parse_time_without_separators(struct ascii_date_text *s, struct parsed_date_time *m)
 {
     m->has_seconds = count_digits(s) == 6;
-    return take_number(s, 2, 2, &m->hour) && take_number(s, 2, 2, &m->minute) &&
-           (!m->has_seconds || take_number(s, 2, 2, &m->second));
+    return parse_digits(s, 2, 2, &m->hour) && parse_digits(s, 2, 2, &m->minute) &&
+           (!m->has_seconds || parse_digits(s, 2, 2, &m->second));
 }
 
-/* Parses the rest of a Chinese time after the hour, in its normalised spelling: 9h30m15s, 9h30, 9hH
- * (半, half past) or 9ho (整, sharp). */
-static bool take_chinese_time(struct ascii_date_text *s, struct moment *m)
+/* Parses the part of a Chinese time that follows the hour. The Chinese words have already been
+ * replaced by letters: 9h30m15s, 9h30, 9hH (half past nine) or 9ho (nine sharp). */
+static bool parse_chinese_time(struct ascii_date_text *s, struct parsed_date_time *m)
 {
     enum { HALF = 30 };
-    if (take_expected_char(s, 'H')) m->minute = HALF;
-    else if (count_digits(s) > 0 && take_number(s, 1, 2, &m->minute) &&
-             take_expected_char(s, 'm')) {
+    if (consume_expected_char(s, 'H')) m->minute = HALF;
+    else if (count_digits(s) > 0 && parse_digits(s, 1, 2, &m->minute) &&
+             consume_expected_char(s, 'm')) {
         m->has_seconds = count_digits(s) > 0;
-        if (m->has_seconds && (!take_number(s, 1, 2, &m->second) || !take_expected_char(s, 's')))
+        if (m->has_seconds &&
+            (!parse_digits(s, 1, 2, &m->second) || !consume_expected_char(s, 's')))
             return false;
     }
-    (void)take_expected_char(s, 'o');
+    (void)consume_expected_char(s, 'o');
     return true;
 }
 
 /* Parses a time in any supported format, such as 9:30, 9:30:15, 09:30:15.000 or 09.30.15. */
-static bool take_time_of_day(struct ascii_date_text *s, struct moment *m)
+static bool parse_time_of_day(struct ascii_date_text *s, struct parsed_date_time *m)
 {
     const size_t run = count_digits(s);
     m->has_time = true;
-    if (run == 4 || run == 6) return take_unseparated_time(s, m) && take_fraction(s, m);
-    if (run > 2 || !take_number(s, 1, 2, &m->hour)) return false;
-    if (take_expected_char(s, 'h')) return take_chinese_time(s, m);
+    if (run == 4 || run == 6)
+        return parse_time_without_separators(s, m) && parse_second_fraction(s, m);
+    if (run > 2 || !parse_digits(s, 1, 2, &m->hour)) return false;
+    if (consume_expected_char(s, 'h')) return parse_chinese_time(s, m);
     const char mark = s->p[s->at];
-    if ((mark != ':' && mark != '.') || !take_expected_char(s, mark) ||
-        !take_number(s, 2, 2, &m->minute))
+    if ((mark != ':' && mark != '.') || !consume_expected_char(s, mark) ||
+        !parse_digits(s, 2, 2, &m->minute))
         return false;
-    m->has_seconds = take_expected_char(s, mark);
+    m->has_seconds = consume_expected_char(s, mark);
     if (!m->has_seconds) return mark == ':';
-    return take_number(s, 2, 2, &m->second) && take_fraction(s, m);
+    return parse_digits(s, 2, 2, &m->second) && parse_second_fraction(s, m);
 }
 
-/* For each word for a part of the day, such as 下午 (afternoon), the range of hours that the word
- * may go with, and the hour below which 12 is added. Ambiguous combinations such as 上午 (morning)
- * 12:30 are not listed. */
-static const struct part_of_day {
+/* For each word such as 下午 (afternoon): the hours that may follow the word, and the hour below
+ * which 12 is added to get the 24-hour clock. Ambiguous times, such as "12:30 in the morning", are
+ * not accepted. */
+static const struct day_period_hour_range {
     char letter;
-    int  first, last, to;
+    int  first_hour, last_hour, add_12_below_hour;
 } parts_of_day[] = {
     {'z', 0, 6, 0},   {'b', 4, 11, 0},  {'a', 0, 11, 0},  {'n', 11, 13, 0},
     {'n', 1, 1, 2},   {'p', 12, 23, 0}, {'p', 1, 11, 12}, {'e', 18, 23, 0},
     {'e', 5, 11, 12}, {'A', 0, 11, 0},  {'P', 12, 23, 0}, {'P', 1, 11, 12},
 };
 
-static bool apply_part_of_day(char letter, int *hour)
+static bool convert_hour_to_24h_clock(char day_period_letter, int *hour)
 {
     enum { NOON = 12 };
-    if (letter == 0) return true;
-    if (*hour == NOON && (letter == 'A' || letter == 'z')) { /* 12:30 AM is half past midnight */
+    if (day_period_letter == 0) return true;
+    if (*hour == NOON && (day_period_letter == 'A' ||
+                          day_period_letter == 'z')) { /* 12:30 AM is half past midnight */
         *hour = 0;
         return true;
     }
     for (size_t i = 0; i < COUNT_OF(parts_of_day); i++) {
-        const struct part_of_day *p = &parts_of_day[i];
-        if (p->letter != letter || *hour < p->first || *hour > p->last) continue;
-        *hour += *hour < p->to ? NOON : 0;
+        const struct day_period_hour_range *p = &parts_of_day[i];
+        if (p->letter != day_period_letter || *hour < p->first_hour || *hour > p->last_hour)
+            continue;
+        *hour += *hour < p->add_12_below_hour ? NOON : 0;
         return true;
     }
     return false;
 }
 
-static char take_part_of_day(struct ascii_date_text *s, const char *letters)
+static char consume_day_period_letter(struct ascii_date_text *s, const char *letters)
 {
     const char c = s->p[s->at];
     if (c == 0 || strchr(letters, c) == NULL) return 0;
@@ -286,19 +293,20 @@ static char take_part_of_day(struct ascii_date_text *s, const char *letters)
     return c;
 }
 
-static bool parse_date_and_time(struct bytes text, struct moment *m)
+static bool parse_date_and_time(struct bytes text, struct parsed_date_time *m)
 {
     struct ascii_date_text s;
-    *m = (struct moment){0};
-    if (!normalise_date_to_ascii(text, &s) || !take_day(&s, &m->day) || !take_weekday(&s, m->day))
+    *m = (struct parsed_date_time){0};
+    if (!normalise_date_to_ascii(text, &s) || !parse_date(&s, &m->day) ||
+        !parse_and_check_weekday(&s, m->day))
         return false;
     if (s.p[s.at] == 0) return true;
-    (void)(take_expected_char(&s, ' ') || take_expected_char(&s, 'T') ||
-           take_expected_char(&s, '-'));
-    char part = take_part_of_day(&s, "zbanpeAP");
-    if (!take_time_of_day(&s, m)) return false;
-    if (part == 0) part = take_part_of_day(&s, "AP");
-    return s.p[s.at] == 0 && apply_part_of_day(part, &m->hour);
+    (void)(consume_expected_char(&s, ' ') || consume_expected_char(&s, 'T') ||
+           consume_expected_char(&s, '-'));
+    char part = consume_day_period_letter(&s, "zbanpeAP");
+    if (!parse_time_of_day(&s, m)) return false;
+    if (part == 0) part = consume_day_period_letter(&s, "AP");
+    return s.p[s.at] == 0 && convert_hour_to_24h_clock(part, &m->hour);
 }
 
 /* Returns true if the text is already the first `n` characters of YYYY-MM-DD hh:mm:ss, as it
@@ -316,9 +324,9 @@ enum { DAY_SIZE = 10, MOMENT_SIZE = 19 };
 
 enum gz_err sheet_time_read(enum sheet_time form, struct bytes *text, struct arena *arena)
 {
-    struct moment m;
-    char          made[MADE_SIZE];
-    const bool    is_day = form == SHEET_TIME_DAY;
+    struct parsed_date_time m;
+    char                    made[MADE_SIZE];
+    const bool              is_day = form == SHEET_TIME_DAY;
     if (is_canonical_date_text(*text, is_day ? DAY_SIZE : MOMENT_SIZE)) return GZ_OK;
     if (!parse_date_and_time(*text, &m) || (!is_day && !m.has_time)) return GZ_OK;
     /* A date may have the time 00:00:00, which databases add, but no other time. */
@@ -336,14 +344,14 @@ enum gz_err sheet_time_read(enum sheet_time form, struct bytes *text, struct are
 
 bool sheet_time_lacks_seconds(struct bytes cell)
 {
-    struct moment m;
+    struct parsed_date_time m;
     return !is_canonical_date_text(cell, MOMENT_SIZE) && parse_date_and_time(cell, &m) &&
            m.has_time && !m.has_seconds;
 }
 
 /* --- diagnosing unreadable dates -------------------------------------------------------------- */
 
-static bool take_date_separator(struct bytes *text)
+static bool consume_date_separator(struct bytes *text)
 {
     if (text->n == 0 || (text->p[0] != '/' && text->p[0] != '-' && text->p[0] != '.')) return false;
     *text = bytes_slice(*text, 1, text->n);
@@ -355,18 +363,18 @@ static bool take_date_separator(struct bytes *text)
 static bool is_date_without_year_first(struct bytes text)
 {
     int none;
-    return ascii_take_digits(&text, 2, &none) > 0 && take_date_separator(&text) &&
-           ascii_take_digits(&text, 2, &none) > 0 && take_date_separator(&text) &&
+    return ascii_take_digits(&text, 2, &none) > 0 && consume_date_separator(&text) &&
+           ascii_take_digits(&text, 2, &none) > 0 && consume_date_separator(&text) &&
            ascii_take_digits(&text, 4, &none) > 0;
 }
 
 enum cell_defect sheet_time_trap(enum sheet_time form, struct bytes text)
 {
-    int           number;
-    struct moment m;
-    struct bytes  rest = text;
-    const size_t  n = ascii_take_digits(&rest, 5, &number);
-    const bool    is_whole = rest.n == 0 || rest.p[0] == '.';
+    int                     number;
+    struct parsed_date_time m;
+    struct bytes            rest = text;
+    const size_t            n = ascii_take_digits(&rest, 5, &number);
+    const bool              is_whole = rest.n == 0 || rest.p[0] == '.';
     if (n == 5 && number >= SERIAL_FIRST && number <= SERIAL_LAST && is_whole)
         return CELL_DATE_SERIAL;
     if (is_date_without_year_first(text)) return CELL_DATE_ORDER;

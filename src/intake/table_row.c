@@ -27,30 +27,30 @@ static bool has_colon(struct bytes text)
 
 bool table_row_is_total(struct bytes cell)
 {
-    static const char *const words[] = {"合计", "总计", "小计", "共计", "累计"};
+    static const char *const labels[] = {"合计", "总计", "小计", "共计", "累计"};
     uint8_t                  room[WORD_MAX];
     if (cell.n == 0 || cell.p[0] < 0x80) return false; /* Fast path for the usual ASCII cell. */
     struct bytes text = copy_without_spaces(cell, room);
     for (const char *const *mark = (const char *const[]){"：", ":", NULL}; *mark != NULL; mark++)
         if (bytes_ends(text, bytes_str(*mark))) text.n -= strlen(*mark);
-    for (size_t i = 0; i < COUNT_OF(words); i++)
-        if (bytes_starts(text, bytes_str(words[i])) || bytes_ends(text, bytes_str(words[i])))
+    for (size_t i = 0; i < COUNT_OF(labels); i++)
+        if (bytes_starts(text, bytes_str(labels[i])) || bytes_ends(text, bytes_str(labels[i])))
             return true;
     return false;
 }
 
 /* Returns true for a cell of a sign-off line, such as 制表人：于雅静 ("prepared by"). */
-static bool is_sign_off_cell(struct bytes cell)
+static bool is_signature_line_cell(struct bytes cell)
 {
-    static const char *const words[] = {"制表", "复核", "审核", "经办",   "填表",   "填报", "打印",
-                                        "主管", "会计", "盖章", "签字",   "签章",   "审批", "报送",
-                                        "备注", "注",   "说明", "负责人", "联系人", "日期", "单位",
-                                        "机构", "部门", "币种", "报表",   "统计",   "第",   "共"};
+    static const char *const labels[] = {"制表", "复核", "审核", "经办",   "填表",   "填报", "打印",
+                                         "主管", "会计", "盖章", "签字",   "签章",   "审批", "报送",
+                                         "备注", "注",   "说明", "负责人", "联系人", "日期", "单位",
+                                         "机构", "部门", "币种", "报表",   "统计",   "第",   "共"};
     uint8_t                  room[WORD_MAX];
     if (cell.n == 0 || cell.p[0] < 0x80) return false;
     const struct bytes text = copy_without_spaces(cell, room);
-    for (size_t i = 0; i < COUNT_OF(words); i++)
-        if (bytes_starts(text, bytes_str(words[i])) &&
+    for (size_t i = 0; i < COUNT_OF(labels); i++)
+        if (bytes_starts(text, bytes_str(labels[i])) &&
             (has_colon(text) || text.n <= strlen("制表人签字")))
             return true;
     return false;
@@ -68,7 +68,7 @@ enum cell_defect table_row_is(const struct bytes *cells, size_t n, size_t event)
     for (size_t i = 0; i < n; i++) {
         if (field_is_blank_text(cells[i])) continue;
         is_total |= filled < 2 && table_row_is_total(cells[i]);
-        is_signed |= is_sign_off_cell(cells[i]);
+        is_signed |= is_signature_line_cell(cells[i]);
         filled++;
     }
     /* A data row may contain the word 合计 (total) in a name, but has more filled cells than a

@@ -4,11 +4,11 @@
 #include "intake/cell_defect.h"
 #include "intake/catalog.h"
 
-/* Classifies a non-empty row. `event` is the index of the event number's cell. Returns CELL_NONE if
- * the row may be data. Otherwise returns CELL_TOTAL, CELL_SIGNATURE, or CELL_LONE for a single
- * filled cell. */
+/* Classifies a non-empty table row. `event` is the index of the cell with the row's ID. Returns
+ * CELL_NONE if the row may be data, CELL_TOTAL for a totals row, CELL_SIGNATURE for a sign-off
+ * line, and CELL_LONE for a row with only one filled cell. */
 enum cell_defect table_row_is(const struct bytes *cells, size_t n, size_t event);
-/* Returns true for a total's label, such as 合计, 小计： or 本页合 计. */
+/* Returns true for the label of a totals row, such as 合计 ("total") or 小计： ("subtotal"). */
 bool             table_row_is_total(struct bytes cell);
-/* Returns true for a ditto mark, such as 同上 or 〃. */
+/* Returns true for a ditto mark, such as 同上 ("same as above") or 〃. */
 bool             table_cell_is_ditto(struct bytes cell);

@@ -8,7 +8,7 @@
 #include "intake/cell_sign.h"
 #include "intake/field_value.h"
 
-/* --- fields ----------------------------------------------------------------------------------- */
+/* --- choosing how to normalise each field's cells --------------------------------------------- */
 
 bool typed_cell_is_identifier(const struct kind_field *f)
 {
@@ -25,8 +25,8 @@ bool typed_cell_names(const struct kind_field *f)
     return (f->mask > MASK_HIDDEN || typed_cell_is_identifier(f)) && !typed_cell_is_reading(f);
 }
 
-/* A field whose choices include a placeholder such as 无 ("none") is read as free text, so that
- * this choice is not taken as an empty cell. */
+/* If an enum field allows a value that looks like a placeholder, such as 无 ("none"), its cells are
+ * read as free text. Otherwise that value would be taken for an empty cell. */
 static enum sheet_cell cell_type_of_enum_field(const struct kind_field *f)
 {
     for (size_t i = 0; i < f->choices_n; i++)
@@ -56,26 +56,27 @@ static enum sheet_cell cell_type_of_field(const struct kind_field *f)
     case FIELD_ACCOUNT: return SHEET_ACCOUNT;
     case FIELD_FILE: break;
     }
-    return SHEET_CHOICE; /* A file name is normalised like a value from a fixed list. */
+    return SHEET_CHOICE; /* A file name is cleaned up in the same way as an enum value. */
 }
 
-/* People also type digits in full width, so all non-text fields are converted to half width. */
-void typed_cell_set_conversion(const struct kind_field *f, struct conversion *c)
+/* People often type full-width digits (１２３), so fields other than text, choices and file names
+ * are converted to ASCII. */
+void typed_cell_configure_conversion(const struct kind_field *f, struct conversion *c)
 {
     c->half_width |= f->type != FIELD_TEXT && f->type != FIELD_ENUM && f->type != FIELD_FILE;
     c->sheet = cell_type_of_field(f);
 }
 
-/* --- invisible characters and line breaks ----------------------------------------------------- */
+/* --- removing invisible characters and line breaks -------------------------------------------- */
 
 /* Returns true for zero-width and direction marks, which address books and web pages put around
  * numbers. Control characters are not included, because they may indicate lost data. */
-static bool is_zero_width(uint32_t r)
+static bool is_zero_width_character(uint32_t rune)
 {
-    return r > 0x9f && text_is_hidden_rune(r);
+    return rune > 0x9f && text_is_hidden_rune(rune);
 }
 
-static bool may_have_zero_width(struct bytes text)
+static bool may_have_zero_width_character(struct bytes text)
 {
     for (size_t i = 0; i < text.n; i++) {
         const uint8_t c = text.p[i];
@@ -84,8 +85,9 @@ static bool may_have_zero_width(struct bytes text)
     return false;
 }
 
-/* Removes from *text the characters for which `goes` returns true. */
-static enum gz_err remove_matching_characters(struct bytes *text, bool (*goes)(uint32_t rune),
+/* Removes from *text the characters for which `should_remove` returns true. */
+static enum gz_err remove_matching_characters(struct bytes *text,
+                                              bool (*should_remove)(uint32_t rune),
                                               struct arena *arena)
 {
     uint8_t *p = arena_alloc(arena, text->n);
@@ -93,7 +95,7 @@ static enum gz_err remove_matching_characters(struct bytes *text, bool (*goes)(u
     if (p == NULL) return GZ_MEMORY;
     for (size_t at = 0, before; at < text->n;) {
         before = at;
-        if (goes(text_next_rune(*text, &at))) continue;
+        if (should_remove(text_next_rune(*text, &at))) continue;
         memcpy(p + n, text->p + before, at - before);
         n += at - before;
     }
@@ -124,7 +126,7 @@ static bool looks_like_address_start(struct bytes text)
     return false;
 }
 
-static bool is_wrapped_single_address(enum sheet_cell form, struct bytes text)
+static bool is_one_address_on_two_lines(enum sheet_cell form, struct bytes text)
 {
     return form == SHEET_ADDRESS &&
            !looks_like_address_start(bytes_slice(text, find_line_break(text), text.n));
@@ -138,21 +140,21 @@ static void trim_line_breaks(struct bytes *text)
 }
 
 enum gz_err typed_cell_clean(enum sheet_cell form, struct bytes *text, struct arena *arena,
-                             enum cell_defect *what)
+                             enum cell_defect *defect)
 {
     if (text_is_plain(*text)) return GZ_OK; /* Fast path for the usual ASCII cell. */
-    if (may_have_zero_width(*text))
+    if (may_have_zero_width_character(*text))
         for (size_t at = 0; at < text->n;)
-            if (is_zero_width(text_next_rune(*text, &at))) {
-                TRY(remove_matching_characters(text, is_zero_width, arena));
+            if (is_zero_width_character(text_next_rune(*text, &at))) {
+                TRY(remove_matching_characters(text, is_zero_width_character, arena));
                 break;
             }
     if (find_line_break(*text) == text->n) return GZ_OK;
     trim_line_breaks(text);
     if (find_line_break(*text) == text->n) return GZ_OK;
-    if (is_wrapped_single_address(form, *text))
+    if (is_one_address_on_two_lines(form, *text))
         return remove_matching_characters(text, is_line_break, arena);
-    *what = CELL_LINE_BREAK;
+    *defect = CELL_LINE_BREAK;
     return GZ_OK;
 }
 
@@ -163,21 +165,21 @@ enum cell_defect typed_cell_notice(enum sheet_cell form, struct bytes cell)
     return find_line_break(cell) < cell.n ? CELL_LINES_JOINED : CELL_NONE;
 }
 
-/* --- placeholders for no value ---------------------------------------------------------------- */
+/* --- detecting placeholders that mean an empty cell ------------------------------------------- */
 
-bool typed_cell_is_empty(enum sheet_cell form, struct bytes text, enum cell_defect *what)
+bool typed_cell_is_empty(enum sheet_cell form, struct bytes text, enum cell_defect *defect)
 {
     const enum cell_placeholder_kind sign = cell_sign_of(text);
     if (sign == SIGN_PROGRAM) return true;
     if (sign != SIGN_PERSON || form == SHEET_TEXT) return false;
     /* Excel's accounting format shows zero as a dash. */
-    if (form == SHEET_MONEY && cell_sign_is_line(text)) *what = CELL_MONEY_LINE;
+    if (form == SHEET_MONEY && cell_sign_is_line(text)) *defect = CELL_MONEY_LINE;
     return true;
 }
 
-/* --- numbers ---------------------------------------------------------------------------------- */
+/* --- normalising phone, account and identity numbers ------------------------------------------ */
 
-static bool are_digits(struct bytes text)
+static bool is_all_digits(struct bytes text)
 {
     for (size_t i = 0; i < text.n; i++)
         if (!ascii_is_digit(text.p[i])) return false;
@@ -202,14 +204,14 @@ static enum gz_err normalise_phone_number(struct bytes *text, struct arena *aren
     static const struct bytes before[] = {BYTES_LIT("+86"), BYTES_LIT("0086"), BYTES_LIT("86"),
                                           BYTES_LIT("0")};
     struct bytes              number = *text;
-    if (number.n == PHONE_SIZE && are_digits(number)) return GZ_OK;
+    if (number.n == PHONE_SIZE && is_all_digits(number)) return GZ_OK;
     TRY(remove_matching_characters(&number, is_phone_separator, arena));
     for (size_t i = 0; i < COUNT_OF(before); i++)
         if (number.n == PHONE_SIZE + before[i].n && bytes_starts(number, before[i])) {
             number = bytes_slice(number, before[i].n, number.n);
             break;
         }
-    if (number.n == PHONE_SIZE && number.p[0] == '1' && are_digits(number)) *text = number;
+    if (number.n == PHONE_SIZE && number.p[0] == '1' && is_all_digits(number)) *text = number;
     return GZ_OK;
 }
 
@@ -227,9 +229,9 @@ static bool has_two_account_numbers(struct bytes text)
 static enum gz_err normalise_account_number(struct bytes *text, struct arena *arena)
 {
     struct bytes number = *text;
-    if (are_digits(number) || has_two_account_numbers(number)) return GZ_OK;
+    if (is_all_digits(number) || has_two_account_numbers(number)) return GZ_OK;
     TRY(remove_matching_characters(&number, is_digit_group_separator, arena));
-    if (are_digits(number)) *text = number;
+    if (is_all_digits(number)) *text = number;
     return GZ_OK;
 }
 
@@ -249,7 +251,7 @@ static enum gz_err normalise_id_or_credit_code(struct bytes *text, struct arena 
     return GZ_OK;
 }
 
-static bool needs_code_normalising(struct bytes code)
+static bool has_char_other_than_upper_alnum(struct bytes code)
 {
     for (size_t i = 0; i < code.n; i++)
         if (!ascii_is_digit(code.p[i]) && !(code.p[i] >= 'A' && code.p[i] <= 'Z')) return true;
@@ -267,15 +269,16 @@ static enum gz_err normalise_thousands_spaces(struct bytes *text, struct arena *
     return GZ_OK;
 }
 
-/* --- names ------------------------------------------------------------------------------------ */
+/* --- removing the spaces inside Chinese names ------------------------------------------------- */
 
-static bool is_chinese(uint32_t r)
+static bool is_chinese_character(uint32_t rune)
 {
-    return (r >= 0x3400 && r <= 0x9fff) || (r >= 0x20000 && r <= 0x3ffff);
+    return (rune >= 0x3400 && rune <= 0x9fff) || (rune >= 0x20000 && rune <= 0x3ffff);
 }
 
-/* Returns true for a Chinese name of at most four characters that is spaced out, with one character
- * standing alone. 张三 李四 does not match, since it may be two people. */
+/* Returns true for a Chinese name of at most four characters that is typed with spaces inside, such
+ * as 周 梅. At least one character must stand alone, because two pairs of characters may be two
+ * people's names. */
 bool typed_cell_is_spread(struct bytes name)
 {
     enum { NAME_MAX_SPREAD = 4 };
@@ -283,8 +286,8 @@ bool typed_cell_is_spread(struct bytes name)
     if (name.n == 0 || name.p[0] < 0xe3 || name.n > 64) return false;
     for (size_t at = 0; at < name.n;) {
         const uint32_t r = text_next_rune(name, &at);
-        if (!is_chinese(r) && !field_is_blank(r)) return false;
-        if (is_chinese(r)) {
+        if (!is_chinese_character(r) && !field_is_blank(r)) return false;
+        if (is_chinese_character(r)) {
             characters++;
             run++;
         }
@@ -305,7 +308,8 @@ enum gz_err typed_cell_read(enum sheet_cell form, struct bytes *text, struct are
                                            : GZ_OK;
     case SHEET_ID_NUMBER:
     case SHEET_CREDIT_CODE:
-        return needs_code_normalising(*text) ? normalise_id_or_credit_code(text, arena) : GZ_OK;
+        return has_char_other_than_upper_alnum(*text) ? normalise_id_or_credit_code(text, arena)
+                                                      : GZ_OK;
     case SHEET_PHONE: return normalise_phone_number(text, arena);
     case SHEET_ACCOUNT: return normalise_account_number(text, arena);
     case SHEET_MONEY: return normalise_thousands_spaces(text, arena);

@@ -5,12 +5,12 @@
 #include "intake/catalog.h"
 
 /* Adds to `c` the settings with which conversion_apply reads hand-typed cells of field `f`. */
-void typed_cell_set_conversion(const struct kind_field *f, struct conversion *c);
+void typed_cell_configure_conversion(const struct kind_field *f, struct conversion *c);
 /* Returns true for a field that holds an OCR result (its name starts with "read."). Such a value is
  * recorded exactly as the document has it. */
 bool typed_cell_is_reading(const struct kind_field *f);
-/* Returns true for a field that identifies somebody or something, so that 无 ("none") or a masked
- * text is not a valid value. */
+/* Returns true for a field that holds a name, address or identifying number. In such a field,
+ * "none" or a masked text is not a valid value. */
 bool typed_cell_names(const struct kind_field *f);
 /* Returns true for an identifier such as a contract or loan note number, which is compared in
  * normalised form (base/folded_number.h). */
@@ -18,15 +18,16 @@ bool typed_cell_is_identifier(const struct kind_field *f);
 /* Returns true for a short name with spaces between its characters, such as 周 梅. */
 bool typed_cell_is_spread(struct bytes name);
 
-/* The first step in normalising a hand-typed cell: removes invisible characters and line breaks.
- * Sets *what to CELL_LINE_BREAK if two lines may be two values. Like typed_cell_read, it replaces
- * *text with a result in the arena (text->n bytes) or leaves it unchanged, and fails only with
- * GZ_MEMORY. conversion_apply runs the steps unless `form` is SHEET_NONE. */
+/* Removes invisible characters and line breaks from a hand-typed cell, as the first step in
+ * normalising it. Sets *defect to CELL_LINE_BREAK if the cell's lines may be separate values. A
+ * changed *text is allocated in the arena (text->n bytes). Fails only with GZ_MEMORY.
+ * conversion_apply calls this unless `form` is SHEET_NONE. */
 enum gz_err typed_cell_clean(enum sheet_cell form, struct bytes *text, struct arena *arena,
-                             enum cell_defect *what);
-/* The second step in normalising a hand-typed cell: returns true if the trimmed text is a
- * placeholder for "no value". Sets *what to CELL_MONEY_LINE for a dash that may mean zero. */
-bool        typed_cell_is_empty(enum sheet_cell form, struct bytes text, enum cell_defect *what);
+                             enum cell_defect *defect);
+/* Returns true if a trimmed, hand-typed cell is a placeholder for "no value", such as N/A. Sets
+ * *defect to CELL_MONEY_LINE if an amount is only a dash, which may mean zero. Call it after
+ * typed_cell_clean. */
+bool        typed_cell_is_empty(enum sheet_cell form, struct bytes text, enum cell_defect *defect);
 /* The last step in normalising a hand-typed cell: fixes the digit grouping and letter case of
  * numbers, and removes the spaces in a name. */
 enum gz_err typed_cell_read(enum sheet_cell form, struct bytes *text, struct arena *arena);

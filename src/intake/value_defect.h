@@ -1,5 +1,5 @@
-/* The validation errors and warnings for a cell's value. These are rows of the table in
- * intake/cell_defect.h. */
+/* The validation errors and warnings about a single cell's value. The table of all import errors in
+ * intake/cell_defect.h includes this list. */
 #pragma once
 
 /* clang-format off */

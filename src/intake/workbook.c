@@ -7,8 +7,6 @@
 
 static const char sheet_name[] = "xl/worksheets/sheet1.xml";
 
-/* --- writing ---------------------------------------------------------------------------------- */
-
 #define XML_HEAD "<?xml version=\"1.0\" encoding=\"UTF-8\" standalone=\"yes\"?>\n"
 #define OFFICE   "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
 #define PACKAGE  "http://schemas.openxmlformats.org/package/2006/"
@@ -16,7 +14,7 @@ static const char sheet_name[] = "xl/worksheets/sheet1.xml";
 #define TYPES    "application/vnd.openxmlformats-officedocument.spreadsheetml."
 
 /* A cell style. numFmtId 49 is the Text format, which keeps typed input unchanged. The styles in
- * cellXfs are in the order of enum workbook_style. */
+ * cellXfs are in the order of enum workbook_cell_style. */
 #define CELL_STYLE(font, fill)                                                                     \
     "<xf numFmtId=\"49\" fontId=\"" font "\" fillId=\"" fill "\" borderId=\"0\" xfId=\"0\" "       \
     "applyNumberFormat=\"1\" applyFont=\"1\" applyFill=\"1\"/>"
@@ -53,7 +51,7 @@ static const struct {
      "</cellStyles></styleSheet>"},
 };
 
-bool workbook_starts_with_escape(struct bytes text)
+bool workbook_has_char_escape_prefix(struct bytes text)
 {
     if (text.n < WORKBOOK_ESCAPE_SIZE || text.p[0] != '_' || text.p[1] != 'x' || text.p[6] != '_')
         return false;
@@ -64,7 +62,7 @@ bool workbook_starts_with_escape(struct bytes text)
 
 /* Whole columns get the Text format, so that it also applies to cells that the user fills in
  * later. */
-enum gz_err workbook_begin(struct buf *sheet, size_t columns)
+enum gz_err workbook_begin_sheet(struct buf *sheet, size_t columns)
 {
     TRY(buf_add_str(sheet, XML_HEAD "<worksheet xmlns=\"" SHEETS "\"><sheetViews><sheetView "
                                     "workbookViewId=\"0\"><pane ySplit=\"1\" topLeftCell=\"A2\" "
@@ -77,11 +75,11 @@ enum gz_err workbook_begin(struct buf *sheet, size_t columns)
 
 /* Appends XML-escaped text. Control characters are shown by their code, so that the user can find
  * and remove them. A literal _x0041_ is escaped, or Excel would read it as A. */
-static enum gz_err add_text(struct buf *out, struct bytes text)
+static enum gz_err append_xml_escaped_text(struct buf *out, struct bytes text)
 {
     for (size_t i = 0; i < text.n; i++) {
         const uint8_t c = text.p[i];
-        if (workbook_starts_with_escape(bytes_slice(text, i, text.n)))
+        if (workbook_has_char_escape_prefix(bytes_slice(text, i, text.n)))
             TRY(buf_add_str(out, "_x005F_"));
         else if (c == '&') TRY(buf_add_str(out, "&amp;"));
         else if (c == '<') TRY(buf_add_str(out, "&lt;"));
@@ -91,10 +89,10 @@ static enum gz_err add_text(struct buf *out, struct bytes text)
     return GZ_OK;
 }
 
-enum gz_err workbook_add_cell(struct buf *sheet, struct bytes text, enum workbook_style look)
+enum gz_err workbook_add_cell(struct buf *sheet, struct bytes text, enum workbook_cell_style style)
 {
-    TRY(buf_addf(sheet, "<c s=\"%d\" t=\"inlineStr\"><is><t xml:space=\"preserve\">", (int)look));
-    TRY(add_text(sheet, text));
+    TRY(buf_addf(sheet, "<c s=\"%d\" t=\"inlineStr\"><is><t xml:space=\"preserve\">", (int)style));
+    TRY(append_xml_escaped_text(sheet, text));
     return buf_add_str(sheet, "</t></is></c>");
 }
 
@@ -108,7 +106,7 @@ static void discard_zip_archive(zip_t **zip)
     if (*zip != NULL) zip_discard(*zip);
 }
 
-static enum gz_err add_part(zip_t *zip, const char *name, struct bytes content)
+static enum gz_err add_zip_member(zip_t *zip, const char *name, struct bytes content)
 {
     zip_source_t *source = zip_source_buffer(zip, content.p, content.n, 0);
     if (source != NULL && zip_file_add(zip, name, source, ZIP_FL_ENC_UTF_8) >= 0) return GZ_OK;
@@ -125,9 +123,9 @@ static enum gz_err write_workbook_zip(zip_source_t *into, struct bytes book, str
         return GZ_MEMORY;
     }
     for (size_t i = 0; i < COUNT_OF(parts); i++)
-        TRY(add_part(zip, parts[i].name, bytes_str(parts[i].content)));
-    TRY(add_part(zip, "xl/workbook.xml", book));
-    TRY(add_part(zip, sheet_name, sheet));
+        TRY(add_zip_member(zip, parts[i].name, bytes_str(parts[i].content)));
+    TRY(add_zip_member(zip, "xl/workbook.xml", book));
+    TRY(add_zip_member(zip, sheet_name, sheet));
     if (zip_close(zip) != 0) return GZ_MEMORY;
     zip = NULL;
     return GZ_OK;
@@ -145,20 +143,22 @@ static enum gz_err copy_zip_source_to_buf(zip_source_t *from, struct buf *out)
     return e;
 }
 
-enum gz_err workbook_write(struct buf *sheet, struct workbook_write_options finish, struct buf *out)
+enum gz_err workbook_write_xlsx(struct buf *sheet, struct workbook_write_options options,
+                                struct buf *out)
 {
     DEFER(buf_fini) struct buf book = {0};
     TRY(buf_add_all(&book,
                     XML_HEAD "<workbook xmlns=\"" SHEETS "\" xmlns:r=\"" OFFICE
                              "\"><sheets><sheet name=\"",
-                    finish.name, "\" sheetId=\"1\" r:id=\"rId1\"/></sheets></workbook>"));
+                    options.sheet_name, "\" sheetId=\"1\" r:id=\"rId1\"/></sheets></workbook>"));
     TRY(buf_add_str(sheet, "</row></sheetData>"));
-    if (finish.choices != NULL)
+    if (options.dropdown_choices != NULL)
         TRY(buf_addf(
             sheet,
             "<dataValidations count=\"1\"><dataValidation type=\"list\" allowBlank=\"1\" "
             "sqref=\"%c2:%c%d\"><formula1>\"%s\"</formula1></dataValidation></dataValidations>",
-            finish.column, finish.column, WORKBOOK_ROWS_MAX, finish.choices));
+            options.dropdown_column, options.dropdown_column, WORKBOOK_ROWS_MAX,
+            options.dropdown_choices));
     TRY(buf_add_str(sheet, "</worksheet>"));
     zip_source_t *packed = zip_source_buffer_create(NULL, 0, 0, NULL);
     if (packed == NULL) return GZ_MEMORY;

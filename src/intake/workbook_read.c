@@ -5,64 +5,65 @@
 
 #include "base/text.h"
 #include "base/wiped_buf.h"
-#include "intake/sheet_number.h"
-#include "intake/sheet_rows.h"
-#include "intake/sheet_unit.h"
-#include "intake/workbook_part.h"
+#include "intake/sheet_number_formatting.h"
+#include "intake/worksheet_csv_writer.h"
+#include "intake/sheet_currency_unit.h"
+#include "intake/workbook_zip_parts.h"
 
 enum { PATH_SIZE = WORKBOOK_PATH_SIZE, FORMATS_MAX = 65536 };
 
-struct sheet {
-    char id[64], path[PATH_SIZE], name[WORKBOOK_NAME_MAX + 1];
+struct worksheet_list_entry {
+    char relationship_id[64], path[PATH_SIZE], name[WORKBOOK_NAME_MAX + 1];
 };
-struct custom_format {
+struct custom_number_format {
     uint64_t                   id;
     struct sheet_number_format format;
 };
-struct workbook {
-    zip_t           *zip;
-    xmlTextReaderPtr xml;
-    size_t           room; /* Bytes that may still be decompressed. */
+struct workbook_reader {
+    zip_t                      *zip;
+    xmlTextReaderPtr            xml;
+    size_t                      size_budget; /* Bytes that may still be decompressed. */
     /* The paths of the workbook, styles and shared strings files in the ZIP. */
-    char             main[PATH_SIZE], styles[PATH_SIZE], shared[PATH_SIZE];
-    size_t           sheets_n;
-    struct sheet     sheets[WORKBOOK_SHEETS_MAX]; /* The visible sheets. */
-    enum sheet_epoch epoch;
-    bool             has_formats;
-    /* `formats` is an array with each cell style's struct sheet_number_format, and `customs` an
-     * array of struct custom_format. */
-    struct buf       formats, customs;
-    struct buf       texts; /* The shared strings, concatenated; `ends` has their end offsets. */
-    size_t          *ends, ends_n, ends_cap;
+    char                        main[PATH_SIZE], styles[PATH_SIZE], shared[PATH_SIZE];
+    size_t                      sheets_n;
+    struct worksheet_list_entry sheets[WORKBOOK_SHEETS_MAX]; /* The visible sheets. */
+    enum spreadsheet_date_epoch epoch;
+    bool                        has_formats;
+    /* `formats` holds the number format (struct sheet_number_format) of each cell style.
+     * `custom_formats` holds the formats that the workbook defines itself (struct
+     * custom_number_format). */
+    struct buf                  formats, custom_formats;
+    struct buf shared_strings; /* The shared strings, concatenated; `ends` has their end offsets. */
+    size_t    *ends, ends_n, ends_cap;
     /* The state of the sheet being read. */
-    struct record_table_rows rows;
-    struct buf               cell;
-    bool                     is_formula, has_value;
+    struct worksheet_csv_writer rows;
+    struct buf                  cell;
+    bool                        is_formula, has_value;
     bool divides; /* Some cell's format scales its number, showing 230000 as 23.0. */
 };
 
-static void workbook_free(struct workbook **w)
+static void workbook_free(struct workbook_reader **w)
 {
     if (*w == NULL) return;
-    sheet_rows_fini(&(*w)->rows);
+    worksheet_csv_fini(&(*w)->rows);
     wiped_buf_fini(&(*w)->cell);
     if ((*w)->xml != NULL) xmlFreeTextReader((*w)->xml);
     if ((*w)->zip != NULL) zip_discard((*w)->zip);
     buf_fini(&(*w)->formats);
-    buf_fini(&(*w)->customs);
-    wiped_buf_fini(&(*w)->texts);
+    buf_fini(&(*w)->custom_formats);
+    wiped_buf_fini(&(*w)->shared_strings);
     free((*w)->ends);
     free(*w);
 }
 
-/* --- parts ------------------------------------------------------------------------------------ */
+/* --- reading the XML parts of the ZIP file ---------------------------------------------------- */
 
 bool workbook_is_one(struct bytes content)
 {
     return bytes_starts(content, BYTES_LIT("PK\x03\x04"));
 }
 
-static enum gz_err open_workbook(struct workbook *w, struct bytes content)
+static enum gz_err open_workbook(struct workbook_reader *w, struct bytes content)
 {
     zip_source_t *source = zip_source_buffer_create(content.p, content.n, 0, NULL);
     if (source == NULL) return GZ_MEMORY;
@@ -73,7 +74,7 @@ static enum gz_err open_workbook(struct workbook *w, struct bytes content)
 
 /* Advances to the next XML node, and sets *more to false at the end. A DOCTYPE is rejected, since
  * real workbooks never have one or define entities. */
-static enum gz_err advance_xml_node(struct workbook *w, bool *more)
+static enum gz_err advance_xml_node(struct workbook_reader *w, bool *more)
 {
     const int e = xmlTextReaderRead(w->xml);
     *more = e == 1;
@@ -82,19 +83,19 @@ static enum gz_err advance_xml_node(struct workbook *w, bool *more)
                                                                                    : GZ_OK;
 }
 
-static bool is_at_xml_node(const struct workbook *w, int type, const char *name)
+static bool is_at_xml_node(const struct workbook_reader *w, int type, const char *name)
 {
     return xmlTextReaderNodeType(w->xml) == type &&
            strcmp((const char *)xmlTextReaderConstLocalName(w->xml), name) == 0;
 }
 
-/* Calls `take` for each XML node of the ZIP member `name`. Returns GZ_MISSING if the workbook has
- * no such member. */
-static enum gz_err read_part(struct workbook *w, const char *name,
-                             enum gz_err (*take)(struct workbook *w))
+/* Calls `visit_node` for each XML node of the ZIP member `name`. Returns GZ_MISSING if the workbook
+ * has no such member. */
+static enum gz_err visit_xml_nodes_of_part(struct workbook_reader *w, const char *name,
+                                           enum gz_err (*visit_node)(struct workbook_reader *w))
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
-    TRY(workbook_part_unpack(w->zip, name, &w->room, &text));
+    TRY(workbook_part_unpack(w->zip, name, &w->size_budget, &text));
     if (w->xml != NULL) xmlFreeTextReader(w->xml);
     w->xml = xmlReaderForMemory((const char *)text.p, (int)text.n, NULL, NULL,
                                 XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING |
@@ -102,7 +103,7 @@ static enum gz_err read_part(struct workbook *w, const char *name,
     if (w->xml == NULL) return GZ_MEMORY;
     for (bool more = true; more;) {
         TRY(advance_xml_node(w, &more));
-        if (more) TRY(take(w));
+        if (more) TRY(visit_node(w));
     }
     xmlFreeTextReader(w->xml);
     w->xml = NULL;
@@ -111,7 +112,7 @@ static enum gz_err read_part(struct workbook *w, const char *name,
 
 /* Copies attribute `name`, in any namespace, to `out`, truncated to `size`. `out` is empty if the
  * attribute is absent. */
-static void take_attribute(struct workbook *w, const char *name, char *out, size_t size)
+static void copy_xml_attribute(struct workbook_reader *w, const char *name, char *out, size_t size)
 {
     out[0] = 0;
     while (xmlTextReaderMoveToNextAttribute(w->xml) == 1)
@@ -124,106 +125,110 @@ static void take_attribute(struct workbook *w, const char *name, char *out, size
     (void)xmlTextReaderMoveToElement(w->xml);
 }
 
-static uint64_t take_number(struct workbook *w, const char *name)
+static uint64_t read_integer_attribute(struct workbook_reader *w, const char *name)
 {
     char     text[TEXT_U64_SIZE];
     uint64_t n = 0;
-    take_attribute(w, name, text, sizeof text);
+    copy_xml_attribute(w, name, text, sizeof text);
     return text_to_u64(bytes_str(text), UINT32_MAX, &n) == GZ_OK ? n : 0;
 }
 
-/* --- sheets and formats ----------------------------------------------------------------------- */
+/* --- reading the list of sheets and the number formats ---------------------------------------- */
 
-static enum gz_err read_sheet_list_node(struct workbook *w)
+static enum gz_err read_sheet_list_node(struct workbook_reader *w)
 {
     char text[16];
     if (is_at_xml_node(w, XML_READER_TYPE_ELEMENT, "workbookPr")) {
-        take_attribute(w, "date1904", text, sizeof text);
+        copy_xml_attribute(w, "date1904", text, sizeof text);
         if (strcmp(text, "1") == 0 || strcmp(text, "true") == 0) w->epoch = SHEET_SINCE_1904;
     }
     if (!is_at_xml_node(w, XML_READER_TYPE_ELEMENT, "sheet")) return GZ_OK;
-    take_attribute(w, "state", text, sizeof text);
+    copy_xml_attribute(w, "state", text, sizeof text);
     if (text[0] != 0 && strcmp(text, "visible") != 0) return GZ_OK;
     if (w->sheets_n == WORKBOOK_SHEETS_MAX) return GZ_LIMIT;
-    struct sheet *s = &w->sheets[w->sheets_n++];
-    take_attribute(w, "id", s->id, sizeof s->id);
-    take_attribute(w, "name", s->name, sizeof s->name);
+    struct worksheet_list_entry *s = &w->sheets[w->sheets_n++];
+    copy_xml_attribute(w, "id", s->relationship_id, sizeof s->relationship_id);
+    copy_xml_attribute(w, "name", s->name, sizeof s->name);
     return GZ_OK;
 }
 
 /* Reads a Relationship element; returns false at any other node. `type` receives the last segment
  * of the type's URI, which is the same in Strict and Transitional workbooks. */
-static bool take_target(struct workbook *w, const char *from, char type[PATH_SIZE],
-                        char path[PATH_SIZE])
+static bool read_relationship_target(struct workbook_reader *w, const char *from,
+                                     char type[PATH_SIZE], char path[PATH_SIZE])
 {
-    char said[PATH_SIZE];
+    char attribute[PATH_SIZE];
     if (!is_at_xml_node(w, XML_READER_TYPE_ELEMENT, "Relationship")) return false;
-    take_attribute(w, "Type", said, sizeof said);
-    const char *slash = strrchr(said, '/');
-    (void)snprintf(type, PATH_SIZE, "%s", slash == NULL ? said : slash + 1);
-    take_attribute(w, "Target", said, sizeof said);
-    workbook_part_resolve_path(from, said, path);
+    copy_xml_attribute(w, "Type", attribute, sizeof attribute);
+    const char *slash = strrchr(attribute, '/');
+    (void)snprintf(type, PATH_SIZE, "%s", slash == NULL ? attribute : slash + 1);
+    copy_xml_attribute(w, "Target", attribute, sizeof attribute);
+    workbook_part_resolve_path(from, attribute, path);
     return true;
 }
 
-static enum gz_err read_workbook_path_node(struct workbook *w)
+static enum gz_err read_workbook_path_from_rels(struct workbook_reader *w)
 {
     char type[PATH_SIZE], path[PATH_SIZE];
-    if (take_target(w, "", type, path) && strcmp(type, "officeDocument") == 0)
+    if (read_relationship_target(w, "", type, path) && strcmp(type, "officeDocument") == 0)
         memcpy(w->main, path, PATH_SIZE);
     return GZ_OK;
 }
 
-static enum gz_err read_relationship_node(struct workbook *w)
+static enum gz_err read_relationship_node(struct workbook_reader *w)
 {
-    char id[sizeof w->sheets[0].id], type[PATH_SIZE], path[PATH_SIZE];
-    if (!take_target(w, w->main, type, path)) return GZ_OK;
+    char id[sizeof w->sheets[0].relationship_id], type[PATH_SIZE], path[PATH_SIZE];
+    if (!read_relationship_target(w, w->main, type, path)) return GZ_OK;
     if (strcmp(type, "styles") == 0) memcpy(w->styles, path, PATH_SIZE);
     if (strcmp(type, "sharedStrings") == 0) memcpy(w->shared, path, PATH_SIZE);
-    take_attribute(w, "Id", id, sizeof id);
+    copy_xml_attribute(w, "Id", id, sizeof id);
     for (size_t i = 0; i < w->sheets_n; i++)
-        if (strcmp(w->sheets[i].id, id) == 0) memcpy(w->sheets[i].path, path, PATH_SIZE);
+        if (strcmp(w->sheets[i].relationship_id, id) == 0)
+            memcpy(w->sheets[i].path, path, PATH_SIZE);
     return GZ_OK;
 }
 
-static struct sheet_number_format find_format(const struct workbook *w, uint64_t id)
+static struct sheet_number_format find_number_format_by_id(const struct workbook_reader *w,
+                                                           uint64_t                      id)
 {
-    const struct custom_format *all = (const struct custom_format *)w->customs.p;
-    for (size_t i = 0; i < w->customs.n / sizeof *all; i++)
+    const struct custom_number_format *all =
+        (const struct custom_number_format *)w->custom_formats.p;
+    for (size_t i = 0; i < w->custom_formats.n / sizeof *all; i++)
         if (all[i].id == id) return all[i].format;
-    return sheet_format_built_in(id);
+    return sheet_format_of_built_in_id(id);
 }
 
 /* Collects the number formats of styles.xml. Custom formats precede the styles that use them. */
-static enum gz_err read_style_node(struct workbook *w)
+static enum gz_err read_style_node(struct workbook_reader *w)
 {
     char code[256];
-    if (w->customs.n > FORMATS_MAX * sizeof(struct custom_format) ||
+    if (w->custom_formats.n > FORMATS_MAX * sizeof(struct custom_number_format) ||
         w->formats.n > FORMATS_MAX * sizeof(struct sheet_number_format))
         return GZ_LIMIT;
     if (is_at_xml_node(w, XML_READER_TYPE_ELEMENT, "cellXfs")) w->formats.n = 0;
     if (is_at_xml_node(w, XML_READER_TYPE_END_ELEMENT, "cellXfs")) w->has_formats = true;
     if (is_at_xml_node(w, XML_READER_TYPE_ELEMENT, "numFmt")) {
-        take_attribute(w, "formatCode", code, sizeof code);
-        const struct custom_format f = {take_number(w, "numFmtId"),
-                                        sheet_format_read(bytes_str(code))};
-        return buf_add(&w->customs, (struct bytes){(const uint8_t *)&f, sizeof f});
+        copy_xml_attribute(w, "formatCode", code, sizeof code);
+        const struct custom_number_format f = {read_integer_attribute(w, "numFmtId"),
+                                               sheet_format_parse(bytes_str(code))};
+        return buf_add(&w->custom_formats, (struct bytes){(const uint8_t *)&f, sizeof f});
     }
     if (w->has_formats || !is_at_xml_node(w, XML_READER_TYPE_ELEMENT, "xf")) return GZ_OK;
-    const struct sheet_number_format f = find_format(w, take_number(w, "numFmtId"));
+    const struct sheet_number_format f =
+        find_number_format_by_id(w, read_integer_attribute(w, "numFmtId"));
     return buf_add(&w->formats, (struct bytes){(const uint8_t *)&f, sizeof f});
 }
 
-/* --- texts and cells -------------------------------------------------------------------------- */
+/* --- reading shared strings and cell values --------------------------------------------------- */
 
 /* Decodes escapes in place: _x000D_ is a carriage return, and _x005F_ an underscore. Only ASCII
  * characters are decoded. */
-static void decode_escapes(struct buf *text, size_t from)
+static void decode_workbook_escapes(struct buf *text, size_t from)
 {
     size_t n = from;
     for (size_t i = from; i < text->n; n++) {
         const bool is_escape =
-            workbook_starts_with_escape(bytes_slice(buf_bytes(text), i, text->n)) &&
+            workbook_has_char_escape_prefix(bytes_slice(buf_bytes(text), i, text->n)) &&
             text->p[i + 2] == '0' && text->p[i + 3] == '0' && text->p[i + 4] <= '7';
         const uint8_t low = is_escape ? text->p[i + 5] : 0;
         text->p[n] = !is_escape ? text->p[i]
@@ -236,7 +241,8 @@ static void decode_escapes(struct buf *text, size_t from)
 
 /* Appends the text of the current element, from <v> or <t>, without phonetic guides (<rPh>). If a
  * cell has both, <t> wins. */
-static enum gz_err take_text(struct workbook *w, const char *element, struct buf *out)
+static enum gz_err read_xml_element_text(struct workbook_reader *w, const char *element,
+                                         struct buf *out)
 {
     bool         more = !xmlTextReaderIsEmptyElement(w->xml), is_text = false, has_text = false;
     int          aloud = 0;
@@ -258,11 +264,11 @@ static enum gz_err take_text(struct workbook *w, const char *element, struct buf
         if (is_text && aloud == 0 && value != NULL) TRY(buf_add_str(out, (const char *)value));
         if (out->n - from > WORKBOOK_CELL_MAX) return GZ_LIMIT;
     }
-    decode_escapes(out, from);
+    decode_workbook_escapes(out, from);
     return GZ_OK;
 }
 
-static enum gz_err read_shared_string_node(struct workbook *w)
+static enum gz_err read_shared_string_node(struct workbook_reader *w)
 {
     if (!is_at_xml_node(w, XML_READER_TYPE_ELEMENT, "si")) return GZ_OK;
     if (w->ends_n == w->ends_cap) {
@@ -272,43 +278,46 @@ static enum gz_err read_shared_string_node(struct workbook *w)
         w->ends = grown;
         w->ends_cap = cap;
     }
-    TRY(take_text(w, "si", &w->texts));
-    w->ends[w->ends_n++] = w->texts.n;
+    TRY(read_xml_element_text(w, "si", &w->shared_strings));
+    w->ends[w->ends_n++] = w->shared_strings.n;
     return GZ_OK;
 }
 
-static enum gz_err resolve_shared_string(struct workbook *w, struct buf *cell)
+static enum gz_err resolve_shared_string(struct workbook_reader *w, struct buf *cell)
 {
     uint64_t i;
     if (text_to_u64(buf_bytes(cell), UINT32_MAX, &i) != GZ_OK || i >= w->ends_n)
         return GZ_MALFORMED;
     const size_t from = i == 0 ? 0 : w->ends[i - 1];
     cell->n = 0;
-    return buf_add(cell, bytes_slice(buf_bytes(&w->texts), from, w->ends[i]));
+    return buf_add(cell, bytes_slice(buf_bytes(&w->shared_strings), from, w->ends[i]));
 }
 
-static const struct sheet_number_format *format_of_style(const struct workbook *w, uint64_t style)
+static const struct sheet_number_format *format_of_style(const struct workbook_reader *w,
+                                                         uint64_t                      style)
 {
     static const struct sheet_number_format plain = {0};
     const struct sheet_number_format       *all = (const struct sheet_number_format *)w->formats.p;
     return style < w->formats.n / sizeof *all ? &all[style] : &plain;
 }
 
-static enum gz_err write_number(struct workbook *w, const char *place, uint64_t style,
-                                struct buf *cell)
+static enum gz_err format_numeric_cell(struct workbook_reader *w, const char *cell_reference,
+                                       uint64_t style, struct buf *cell)
 {
-    const enum sheet_number_conversion as = sheet_rows_conversion_at(&w->rows, place);
-    char                               text[SHEET_NUMBER_SIZE];
-    const struct sheet_number_format  *format = format_of_style(w, style);
-    const struct bytes says = sheet_number_text(buf_bytes(cell), format, w->epoch, as, text);
+    const enum sheet_number_conversion conversion =
+        worksheet_csv_cell_conversion(&w->rows, cell_reference);
+    char                              text[SHEET_NUMBER_SIZE];
+    const struct sheet_number_format *format = format_of_style(w, style);
+    const struct bytes                formatted =
+        sheet_number_format_as_text(buf_bytes(cell), format, w->epoch, conversion, text);
     w->divides |= format->divides;
-    if (says.n == 0) return GZ_OK; /* Not a number: keep the stored text. */
+    if (formatted.n == 0) return GZ_OK; /* Not a number: keep the stored text. */
     cell->n = 0;
-    return buf_add(cell, says);
+    return buf_add(cell, formatted);
 }
 
 /* Trims whitespace, which programs that indent their XML also put around numbers. */
-static void trim_value(struct buf *cell)
+static void trim_cell_whitespace(struct buf *cell)
 {
     static const char blanks[] = " \t\r\n";
     size_t            from = 0;
@@ -320,12 +329,13 @@ static void trim_value(struct buf *cell)
 
 /* Converts a cell's stored value to its displayed text. A formula whose result is empty text leaves
  * the cell empty. A formula without a stored result becomes "=", which validation rejects. */
-static enum gz_err read_value(struct workbook *w, const char *place, const char *type,
-                              uint64_t style, struct buf *cell)
+static enum gz_err convert_cell_to_display_text(struct workbook_reader *w,
+                                                const char *cell_reference, const char *type,
+                                                uint64_t style, struct buf *cell)
 {
     const bool is_kept = !w->is_formula || (w->has_value && strcmp(type, "str") == 0);
     if (cell->n == 0) return is_kept ? GZ_OK : buf_add_str(cell, "=");
-    if (strcmp(type, "str") != 0 && strcmp(type, "inlineStr") != 0) trim_value(cell);
+    if (strcmp(type, "str") != 0 && strcmp(type, "inlineStr") != 0) trim_cell_whitespace(cell);
     if (strcmp(type, "s") == 0) return resolve_shared_string(w, cell);
     if (strcmp(type, "b") == 0) {
         const bool is_true = cell->p[0] == '1';
@@ -338,119 +348,125 @@ static enum gz_err read_value(struct workbook *w, const char *place, const char 
         if (at < cell->n) cell->p[at] = ' ';
         if (format->day && !format->time) cell->n = at;
     }
-    return type[0] == 0 || strcmp(type, "n") == 0 ? write_number(w, place, style, cell) : GZ_OK;
+    return type[0] == 0 || strcmp(type, "n") == 0
+               ? format_numeric_cell(w, cell_reference, style, cell)
+               : GZ_OK;
 }
 
-static enum gz_err take_cell(struct workbook *w)
+static enum gz_err read_worksheet_cell(struct workbook_reader *w)
 {
     char place[16], type[16];
-    take_attribute(w, "r", place, sizeof place);
-    take_attribute(w, "t", type, sizeof type);
-    const uint64_t style = take_number(w, "s");
+    copy_xml_attribute(w, "r", place, sizeof place);
+    copy_xml_attribute(w, "t", type, sizeof type);
+    const uint64_t style = read_integer_attribute(w, "s");
     w->cell.n = 0;
     w->is_formula = w->has_value = false;
-    TRY(take_text(w, "c", &w->cell));
-    TRY(read_value(w, place, type, style, &w->cell));
-    return sheet_rows_add_cell(&w->rows, place, buf_bytes(&w->cell));
+    TRY(read_xml_element_text(w, "c", &w->cell));
+    TRY(convert_cell_to_display_text(w, place, type, style, &w->cell));
+    return worksheet_csv_add_cell(&w->rows, place, buf_bytes(&w->cell));
 }
 
 /* Starts a row. First emits any preceding empty rows, which the file may omit. */
-static enum gz_err begin_row(struct workbook *w)
+static enum gz_err begin_worksheet_row(struct workbook_reader *w)
 {
     char     number[TEXT_U64_SIZE];
     uint64_t line = 0;
-    take_attribute(w, "r", number, sizeof number);
+    copy_xml_attribute(w, "r", number, sizeof number);
     if (number[0] != 0) TRY(text_to_u64(bytes_str(number), WORKBOOK_ROWS_MAX, &line));
-    while (w->rows.line + 1 < line) TRY(sheet_rows_end_row(&w->rows));
-    return xmlTextReaderIsEmptyElement(w->xml) ? sheet_rows_end_row(&w->rows) : GZ_OK;
+    while (w->rows.rows_written + 1 < line) TRY(worksheet_csv_end_row(&w->rows));
+    return xmlTextReaderIsEmptyElement(w->xml) ? worksheet_csv_end_row(&w->rows) : GZ_OK;
 }
 
-static enum gz_err take_row(struct workbook *w)
+static enum gz_err read_worksheet_node(struct workbook_reader *w)
 {
     char range[64];
-    if (is_at_xml_node(w, XML_READER_TYPE_ELEMENT, "row")) return begin_row(w);
-    if (is_at_xml_node(w, XML_READER_TYPE_ELEMENT, "c")) return take_cell(w);
-    if (is_at_xml_node(w, XML_READER_TYPE_END_ELEMENT, "row")) return sheet_rows_end_row(&w->rows);
+    if (is_at_xml_node(w, XML_READER_TYPE_ELEMENT, "row")) return begin_worksheet_row(w);
+    if (is_at_xml_node(w, XML_READER_TYPE_ELEMENT, "c")) return read_worksheet_cell(w);
+    if (is_at_xml_node(w, XML_READER_TYPE_END_ELEMENT, "row"))
+        return worksheet_csv_end_row(&w->rows);
     if (!is_at_xml_node(w, XML_READER_TYPE_ELEMENT, "mergeCell")) return GZ_OK;
-    take_attribute(w, "ref", range, sizeof range);
-    sheet_rows_check_merged(&w->rows, range);
+    copy_xml_attribute(w, "ref", range, sizeof range);
+    worksheet_csv_check_merged_cells(&w->rows, range);
     return GZ_OK;
 }
 
-/* --- the workbook ----------------------------------------------------------------------------- */
+/* --- opening the workbook and choosing the sheet to import ------------------------------------ */
 
-static enum gz_err read_part_if_present(struct workbook *w, const char *name,
-                                        enum gz_err (*take)(struct workbook *w))
+static enum gz_err visit_xml_nodes_if_part_exists(
+    struct workbook_reader *w, const char *name,
+    enum gz_err (*visit_node)(struct workbook_reader *w))
 {
-    const enum gz_err e = read_part(w, name, take);
+    const enum gz_err e = visit_xml_nodes_of_part(w, name, visit_node);
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-/* Reads the sheet list, styles and shared strings. Parts without a relationship are sought at
- * Excel's default paths. A styles part that is named must exist, because without formats 5.25%
- * reads as 0.0525 and dates as numbers. */
-static enum gz_err read_sheet_list_and_styles(struct workbook *w)
+/* Reads the workbook's list of sheets, its styles and its shared strings. A part whose path the
+ * workbook does not list is looked for at Excel's default path. If the workbook lists a styles
+ * part, that part must exist, because without it 5.25% would be read as 0.0525 and dates as
+ * numbers. */
+static enum gz_err read_sheet_list_and_styles(struct workbook_reader *w)
 {
     char relations[PATH_SIZE];
     (void)snprintf(w->main, PATH_SIZE, "xl/workbook.xml");
-    TRY(read_part_if_present(w, "_rels/.rels", read_workbook_path_node));
-    workbook_part_rels_path(w->main, relations);
-    const enum gz_err e = read_part(w, w->main, read_sheet_list_node);
-    if (e == GZ_OK) TRY(read_part(w, relations, read_relationship_node));
+    TRY(visit_xml_nodes_if_part_exists(w, "_rels/.rels", read_workbook_path_from_rels));
+    workbook_part_build_rels_path(w->main, relations);
+    const enum gz_err e = visit_xml_nodes_of_part(w, w->main, read_sheet_list_node);
+    if (e == GZ_OK) TRY(visit_xml_nodes_of_part(w, relations, read_relationship_node));
     else if (e != GZ_MISSING) return e;
     if (w->sheets_n == 0)
         (void)snprintf(w->sheets[w->sheets_n++].path, PATH_SIZE, "xl/worksheets/sheet1.xml");
-    if (w->styles[0] != 0) TRY(read_part(w, w->styles, read_style_node));
-    else TRY(read_part_if_present(w, "xl/styles.xml", read_style_node));
-    return read_part_if_present(w, w->shared[0] != 0 ? w->shared : "xl/sharedStrings.xml",
-                                read_shared_string_node);
+    if (w->styles[0] != 0) TRY(visit_xml_nodes_of_part(w, w->styles, read_style_node));
+    else TRY(visit_xml_nodes_if_part_exists(w, "xl/styles.xml", read_style_node));
+    return visit_xml_nodes_if_part_exists(w, w->shared[0] != 0 ? w->shared : "xl/sharedStrings.xml",
+                                          read_shared_string_node);
 }
 
 /* Reads all visible sheets and keeps the best. The others may hold a chart, or instructions with a
  * sample header row. If two sheets have data rows, the workbook is rejected, because skipping one
  * would lose data. */
-static enum gz_err choose_sheet(struct workbook *w, struct buf *csv, enum cell_defect *what)
+static enum gz_err convert_best_sheet_to_csv(struct workbook_reader *w, struct buf *csv,
+                                             enum cell_defect *defect)
 {
-    enum sheet_table_match has = SHEET_NO_HEADER;
-    enum cell_defect       unfit = CELL_NONE;
+    enum expected_table_match best_match = SHEET_NO_HEADER;
+    enum cell_defect          best_defect = CELL_NONE;
     for (size_t i = 0; i < w->sheets_n; i++) {
         DEFER(wiped_buf_fini) struct buf sheet = {0};
-        sheet_rows_begin(&w->rows, &sheet);
+        worksheet_csv_begin_sheet(&w->rows, &sheet);
         w->rows.has_unit = sheet_unit_stated(bytes_str(w->sheets[i].name)).power != 0;
         w->divides = false;
-        TRY(read_part(w, w->sheets[i].path, take_row));
-        if (w->rows.has == SHEET_ROWS && has == SHEET_ROWS) {
-            *what = CELL_WORKBOOK_SHEETS;
+        TRY(visit_xml_nodes_of_part(w, w->sheets[i].path, read_worksheet_node));
+        if (w->rows.match == SHEET_ROWS && best_match == SHEET_ROWS) {
+            *defect = CELL_WORKBOOK_SHEETS;
             return GZ_MALFORMED;
         }
-        if (i > 0 && w->rows.has <= has) continue;
-        has = w->rows.has;
-        unfit = w->rows.unfit;
-        if (w->rows.wish.chosen != NULL) {
-            struct workbook_sheet *chosen = w->rows.wish.chosen;
+        if (i > 0 && w->rows.match <= best_match) continue;
+        best_match = w->rows.match;
+        best_defect = w->rows.defect;
+        if (w->rows.options.chosen_sheet != NULL) {
+            struct workbook_sheet_info *chosen = w->rows.options.chosen_sheet;
             (void)snprintf(chosen->name, sizeof chosen->name, "%s", w->sheets[i].name);
-            chosen->divides = w->divides;
+            chosen->has_scaled_format = w->divides;
         }
         wiped_buf_fini(csv);
         *csv = sheet;
         sheet = (struct buf){0};
     }
-    if (unfit == CELL_NONE) return GZ_OK;
-    *what = unfit;
+    if (best_defect == CELL_NONE) return GZ_OK;
+    *defect = best_defect;
     return GZ_MALFORMED;
 }
 
-enum gz_err workbook_read(struct bytes content, const struct workbook_read_options *wish,
-                          struct buf *csv, enum cell_defect *what)
+enum gz_err workbook_read(struct bytes content, const struct workbook_read_options *options,
+                          struct buf *csv, enum cell_defect *defect)
 {
-    DEFER(workbook_free) struct workbook *w = calloc(1, sizeof *w);
+    DEFER(workbook_free) struct workbook_reader *w = calloc(1, sizeof *w);
     if (w == NULL) return GZ_MEMORY;
-    w->rows.wish = *wish;
-    w->room = WORKBOOK_UNPACKED_MAX;
-    *what = CELL_WORKBOOK;
+    w->rows.options = *options;
+    w->size_budget = WORKBOOK_UNPACKED_MAX;
+    *defect = CELL_WORKBOOK;
     TRY(open_workbook(w, content));
     enum gz_err e = read_sheet_list_and_styles(w);
-    if (e == GZ_OK) e = choose_sheet(w, csv, what);
-    if (e == GZ_LIMIT) *what = CELL_WORKBOOK_SIZE;
+    if (e == GZ_OK) e = convert_best_sheet_to_csv(w, csv, defect);
+    if (e == GZ_LIMIT) *defect = CELL_WORKBOOK_SIZE;
     return e == GZ_MISSING ? GZ_MALFORMED : e;
 }

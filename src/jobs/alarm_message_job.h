@@ -1,5 +1,6 @@
-/* The job that sends a bank's or the court platform's messages about alarms. It has its own thread,
- * so a hung mail server delays no alarm, and a busy database delays no message. */
+/* The job that sends alarms by mail and chat, at the bank and on the court platform. It has its own
+ * thread, so a hung mail server does not delay raising alarms, and a busy database does not delay
+ * the messages. */
 #pragma once
 #include "app/reminder_channels.h"
 #include "jobs/job.h"
@@ -7,7 +8,7 @@
 /* Interrupting the job aborts a message that is being sent. */
 extern const struct job_kind alarm_message_job;
 struct alarm_message_job_options {
-    struct reminder_channels ways;
+    struct reminder_channels channels;
     /* The folder in which the job records which messages it has sent. */
     const char              *folder;
 };

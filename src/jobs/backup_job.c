@@ -9,7 +9,7 @@ static int64_t run_due_backups(struct job *job)
     return ALARM_PROBE_MS;
 }
 
-static int64_t measure_backup_indicators(struct job *job)
+static int64_t update_backup_metrics(struct job *job)
 {
     const struct backup_probe_job_options *o = job->options;
     backup_runner_update_metrics(o->desk);
@@ -17,15 +17,15 @@ static int64_t measure_backup_indicators(struct job *job)
 }
 
 const struct job_kind backup_job = {
-    .round = run_due_backups,
+    .run_once = run_due_backups,
     .options_size = sizeof(struct backup_job_options),
-    .has_no_session = true,
+    .needs_no_db_session = true,
     .runs_during_outage = true,
 };
 
 const struct job_kind backup_probe_job = {
-    .round = measure_backup_indicators,
+    .run_once = update_backup_metrics,
     .options_size = sizeof(struct backup_probe_job_options),
-    .has_no_session = true,
+    .needs_no_db_session = true,
     .runs_during_outage = true,
 };

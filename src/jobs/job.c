@@ -31,10 +31,10 @@ static enum gz_err job_new(const struct job_kind *kind, const void *options, str
     return GZ_OK;
 }
 
-static int64_t run_job_round(void *ctx)
+static int64_t run_job_iteration(void *ctx)
 {
     struct job *job = ctx;
-    return job->kind->round(job);
+    return job->kind->run_once(job);
 }
 
 enum gz_err job_open(const struct job_kind *kind, const struct bank *bank, const void *options,
@@ -44,10 +44,10 @@ enum gz_err job_open(const struct job_kind *kind, const struct bank *bank, const
     DEFER(job_close) struct job *job = NULL;
     TRY(job_new(kind, options, &job));
     job->bank = bank;
-    if (!kind->has_no_session) TRY(db_session_open(bank->pool, &job->db));
+    if (!kind->needs_no_db_session) TRY(db_session_open(bank->pool, &job->db));
     if (kind->prepare != NULL) TRY(kind->prepare(job));
-    if (kind->runs_during_outage) TRY(worker_start(run_job_round, job, &job->worker));
-    else TRY(job_start(run_job_round, job, &job->worker));
+    if (kind->runs_during_outage) TRY(worker_start(run_job_iteration, job, &job->worker));
+    else TRY(job_start(run_job_iteration, job, &job->worker));
     *out = job;
     job = NULL;
     return GZ_OK;

@@ -1,23 +1,24 @@
 /* The bank's jobs that prepare suits. */
 #pragma once
 #include "app/litigation/lists/deadline_cache.h"
-#include "app/litigation/lists/send_reminders.h"
+#include "app/litigation/lists/staff_deadline_reminders.h"
 #include "app/litigation/lists/suit_list_cache.h"
 #include "app/litigation/collected/ocr_stall_reason.h"
-#include "app/litigation/filing/scan_batch.h"
-#include "app/litigation/litigation.h"
+#include "app/litigation/filing/scan_batch_queue.h"
+#include "app/litigation/litigation_context.h"
 #include "jobs/job.h"
 
-/* The job that checks whether loans can be sued and suits are still correct
- * (background_screening.h), and keeps the lists of both up to date. If new records make a submitted
- * suit outdated, the job holds back the documents or notifies staff. */
+/* The job that checks whether each loan can be sued on and whether each suit still matches the
+ * loan's records (loan_screening_job.h). It keeps the cached lists of loans and suits up to date.
+ * If new records make a submitted suit outdated, the job withholds its documents or notifies
+ * staff. */
 extern const struct job_kind screening_job;
 struct screening_job_options {
     /* Leave the members `db` and `settings` NULL; the job sets them. */
-    struct litigation       litigation;
+    struct litigation_context litigation;
     /* The cached list of suits that the job refreshes; may be NULL. */
-    struct suit_list_cache *board;
-    struct deadline_cache  *days;
+    struct suit_list_cache   *suit_list;
+    struct deadline_cache    *days;
 };
 
 /* Maintains the index that staff use to search for loans (app/loan/find_loans.h). After an upgrade
@@ -28,17 +29,18 @@ extern const struct job_kind loan_index_job;
  * The engine needs 300 MB, so the job opens it on demand and closes it after some idle minutes. */
 extern const struct job_kind recognition_job;
 struct recognition_job_options {
-    struct litigation        litigation; /* Leave the member `db` NULL; the job sets it. */
-    const char              *engine;     /* The folder in which the OCR engine is installed. */
+    struct litigation_context litigation; /* Leave the member `db` NULL; the job sets it. */
+    const char               *engine;     /* The folder in which the OCR engine is installed. */
     /* The path of a file of recognition rules that replaces data/recognition/papers.yaml, or "". */
-    const char              *rules;
-    /* Scans of stamped documents, which are read first because a user is waiting for them. */
-    struct scan_batches     *piles;
-    struct ocr_stall_reason *halt; /* Receives the reason why OCR has stalled. */
+    const char               *rules;
+    /* The queue of scanned documents that bear the bank's stamp. OCR reads them first, because a
+     * user is waiting. */
+    struct scan_batch_queue  *piles;
+    struct ocr_stall_reason  *halt; /* Receives the reason why OCR has stalled. */
 };
 
 /* Sends reminders of deadlines. Closing the job aborts a message that is being sent. */
 extern const struct job_kind reminder_job;
 struct reminder_job_options {
-    struct reminder_context reminding;
+    struct staff_reminder_context reminding;
 };

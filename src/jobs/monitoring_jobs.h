@@ -13,7 +13,8 @@ struct indicator_job_options {
     void (*reconciliations)(void *ctx, struct reconcile_memory *out);
 };
 
-/* Runs the timers of the operating procedures, such as grievances and incidents. */
+/* The job that checks the time limits of compliance cases, such as customer complaints and
+ * incidents. */
 extern const struct job_kind procedure_timer_job;
 struct procedure_timer_job_options {
     void *ctx;

@@ -1,12 +1,13 @@
-/* The bank's jobs for RPA robots. Each job sets the database session in its options itself. */
+/* The bank's background jobs for RPA robots. Callers leave the database session in the options
+ * unset, because each job fills in its own. */
 #pragma once
 #include "app/robot/gather_task_results.h"
 #include "app/robot/robot_task_control.h"
 #include "jobs/job.h"
 
-/* The job that orders robots to collect the data for a suit once for each loan that falls into
- * default, at an hour when the legacy systems are less busy. Starting the job fails with
- * GZ_MALFORMED if its option `from` is not a time of day. */
+/* The job that orders RPA robots to collect the data that a lawsuit needs, once for each loan that
+ * falls into default. The robots start at the time of day in the option `from`, when the legacy
+ * systems are less busy. If that is not a valid time, starting the job fails with GZ_MALFORMED. */
 extern const struct job_kind robot_collect_job;
 struct robot_collect_job_options {
     struct robot_task_context office;
@@ -18,18 +19,19 @@ struct robot_collect_job_options {
  * ended. */
 extern const struct job_kind robot_results_job;
 struct robot_results_job_options {
-    /* The job itself sets gathering.reader to the `reader` in these options. */
-    struct gather_context gathering;
+    /* Leave this context's OCR reader unset; the job points it at `reader` below. */
+    struct result_gathering_context gathering;
     /* The OCR reader for scanned documents, which is passed in unopened. */
-    struct paper_reader   reader;
+    struct paper_reader             reader;
 };
 
-/* Stores the outcome of each robot task on a court's website in its filing, and periodically orders
- * robots to check the filings' status. Wake it when a task has ended. */
+/* The job that follows filings made by robots on courts' websites. It updates each filing with its
+ * robot task's outcome, and periodically orders robots to check the filing's status. Wake the job
+ * when a robot task has ended. */
 extern const struct job_kind court_website_job;
 struct court_website_job_options {
     struct robot_task_context office;
-    int64_t                   look_every_ms; /* How often to check each pending filing. */
+    int64_t                   poll_interval_ms; /* How often to check each pending filing. */
 };
 
 /* The job that deletes a robot task's screenshots and files a configured number of days after the

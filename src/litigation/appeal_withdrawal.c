@@ -2,8 +2,8 @@
 
 #include "litigation/loan_event.h"
 
-const struct docket_entry *appeal_withdrawal(const struct docket       *d,
-                                             const struct docket_entry *appeal)
+const struct docket_entry *appeal_find_withdrawal(const struct docket       *d,
+                                                  const struct docket_entry *appeal)
 {
     DOCKET_EACH(e, d)
         if (e->code == DOCKET_APPEAL_WITHDRAWN && e->is_interlocutory == appeal->is_interlocutory &&

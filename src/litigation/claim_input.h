@@ -28,9 +28,9 @@ struct claim_rate_change {
     struct date from;
     int32_t     annual_rate_ppm;
 };
-/* One interest payment day. The period's interest is posted on the date `to`, and bears compound
- * interest from `due` on, or from `to` on if `due` has the year 0. */
-struct claim_interest_due_date {
+/* One date on which interest is posted. The interest up to the date `to` is posted on that date. It
+ * bears compound interest from the date `due`, or from `to` if `due` is absent (year 0). */
+struct interest_posting_date {
     struct date to, due;
 };
 struct claim_instalment {
@@ -41,61 +41,61 @@ struct claim_payment {
     struct date  date;
     struct money amount;
 };
-struct claim_cost {
+struct claim_recovery_cost {
     struct bytes name;
     struct money amount;
     struct date  date; /* when the cost was incurred; year 0: not given */
 };
 
 /* One loan note (借据). An absent optional date has the year 0. */
-struct claim_note {
-    struct money                          principal;
-    int32_t                               annual_rate_ppm;
-    struct date                           interest_from, maturity;
+struct claim_loan_note {
+    struct money                        principal;
+    int32_t                             annual_rate_ppm;
+    struct date                         interest_from, maturity;
     /* The day up to which interest is calculated. If absent, the whole claim's cutoff applies. */
-    struct date                           cutoff;
+    struct date                         cutoff;
     /* How far the penalty rate exceeds the contract rate; CLAIM_RATE_NONE means 50%. */
-    int32_t                               penalty_surcharge_ppm;
+    int32_t                             penalty_surcharge_ppm;
     /* A fixed penalty rate, or CLAIM_RATE_NONE for the contract rate plus the surcharge. */
-    int32_t                               penalty_rate_ppm;
-    int                                   day_base; /* days per year: 360 or 365 */
-    enum claim_posting_frequency          posting;
+    int32_t                             penalty_rate_ppm;
+    int                                 day_base; /* days per year: 360 or 365 */
+    enum claim_posting_frequency        posting;
     /* The day of the month on which interest is posted, from 1 to 31. */
-    int                                   posting_day;
+    int                                 posting_day;
     /* If set, an interest period of 28 to 31 days counts as a twelfth of a year (按月计息). */
-    bool                                  months;
-    size_t                                pay_days_n, rate_steps_n, schedule_n, payments_n, costs_n;
+    bool                                months;
+    size_t                              pay_days_n, rate_steps_n, schedule_n, payments_n, costs_n;
     /* Explicit interest payment days. If given, they replace the monthly or quarterly schedule. */
-    const struct claim_interest_due_date *pay_days;
-    const struct claim_rate_change       *rate_steps;
-    const struct claim_instalment        *schedule;
+    const struct interest_posting_date *pay_days;
+    const struct claim_rate_change     *rate_steps;
+    const struct claim_instalment      *schedule;
     /* When the bank declared the whole note due early; may be absent. */
-    struct date                           accelerated_on;
+    struct date                         accelerated_on;
     /* When the debtor's bankruptcy began. If absent, the whole claim's date applies. */
-    struct date                           bankruptcy_on;
-    enum claim_compound_mode              compound_mode;
-    enum claim_payment_allocation         allocation;
-    enum claim_interest_kind              interest_order[CLAIM_INTEREST_KINDS];
-    const struct claim_payment           *payments; /* payments for this note alone */
-    const struct claim_cost              *costs;
+    struct date                         bankruptcy_on;
+    enum claim_compound_mode            compound_mode;
+    enum claim_payment_allocation       allocation;
+    enum claim_interest_kind            interest_order[CLAIM_INTEREST_KINDS];
+    const struct claim_payment         *payments; /* payments for this note alone */
+    const struct claim_recovery_cost   *costs;
 };
-extern const struct claim_note claim_note_defaults;
+extern const struct claim_loan_note claim_note_defaults;
 
 struct claim_input {
     /* The JSON was a single loan note without a "notes" list, which changes the paths in error
      * messages. */
-    bool                        is_single;
-    size_t                      notes_n, payments_n, costs_n;
-    const struct claim_note    *notes;
-    const struct claim_payment *payments; /* payments for all notes together */
-    const struct claim_cost    *costs;
+    bool                              is_single;
+    size_t                            notes_n, payments_n, costs_n;
+    const struct claim_loan_note     *notes;
+    const struct claim_payment       *payments; /* payments for all notes together */
+    const struct claim_recovery_cost *costs;
     /* These dates apply to each loan note that has none of its own. */
-    struct date                 cutoff, bankruptcy_on;
+    struct date                       cutoff, bankruptcy_on;
 };
 
-/* Returns the year length by which the days of a period are divided: day_base, or twelve times the
- * period's length if the period counts as a month. */
+/* Returns the days per year to use in a period's interest formula. That is `day_base` (360 or 365),
+ * or twelve times `period_days` if the period counts as exactly one month. */
 int         claim_days_per_year(int day_base, bool by_months, int32_t period_days);
-/* These two return the loan note's own cutoff or bankruptcy date, or else the whole claim's. */
-struct date claim_cutoff_date(const struct claim_input *in, const struct claim_note *note);
-struct date claim_bankruptcy_date(const struct claim_input *in, const struct claim_note *note);
+/* Each returns the loan note's own cutoff or bankruptcy date, or else the whole claim's. */
+struct date claim_cutoff_date(const struct claim_input *in, const struct claim_loan_note *note);
+struct date claim_bankruptcy_date(const struct claim_input *in, const struct claim_loan_note *note);

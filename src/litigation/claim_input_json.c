@@ -1,6 +1,6 @@
 #include "litigation/claim_input_json.h"
 
-#include "litigation/json_schema_struct.h"
+#include "litigation/json_to_struct_reader.h"
 
 #define MEMBER(owner, field) .name = #field, .at = offsetof(struct owner, field)
 #define RATE_MEMBER(owner, field)                                                                  \
@@ -15,8 +15,8 @@ static const struct json_field_schema step_members[] = {
     {RATE_MEMBER(claim_rate_change, annual_rate), .required = true},
 };
 static const struct json_field_schema pay_day_members[] = {
-    {MEMBER(claim_interest_due_date, to), .type = FORM_DATE, .required = true},
-    {MEMBER(claim_interest_due_date, due), .type = FORM_DATE},
+    {MEMBER(interest_posting_date, to), .type = FORM_DATE, .required = true},
+    {MEMBER(interest_posting_date, due), .type = FORM_DATE},
 };
 static const struct json_field_schema instalment_members[] = {
     {MEMBER(claim_instalment, due), .type = FORM_DATE, .required = true},
@@ -27,18 +27,19 @@ static const struct json_field_schema payment_members[] = {
     {MEMBER(claim_payment, amount), .type = FORM_MONEY, .required = true},
 };
 static const struct json_field_schema cost_members[] = {
-    {MEMBER(claim_cost, name), .type = FORM_TEXT, .required = true},
-    {MEMBER(claim_cost, amount), .type = FORM_MONEY, .required = true},
-    {MEMBER(claim_cost, date), .type = FORM_DATE},
+    {MEMBER(claim_recovery_cost, name), .type = FORM_TEXT, .required = true},
+    {MEMBER(claim_recovery_cost, amount), .type = FORM_MONEY, .required = true},
+    {MEMBER(claim_recovery_cost, date), .type = FORM_DATE},
 };
 static const struct json_struct_schema step_form = {FORM_OF(claim_rate_change, step_members), NULL};
 static const struct json_struct_schema pay_day_form = {
-    FORM_OF(claim_interest_due_date, pay_day_members), NULL};
+    FORM_OF(interest_posting_date, pay_day_members), NULL};
 static const struct json_struct_schema instalment_form = {
     FORM_OF(claim_instalment, instalment_members), NULL};
 static const struct json_struct_schema payment_form = {FORM_OF(claim_payment, payment_members),
                                                        NULL};
-static const struct json_struct_schema cost_form = {FORM_OF(claim_cost, cost_members), NULL};
+static const struct json_struct_schema cost_form = {FORM_OF(claim_recovery_cost, cost_members),
+                                                    NULL};
 
 static const char *const postings[] = {"monthly", "quarterly", "at_maturity", NULL};
 static const char *const modes[] = {"contract_then_penalty", "penalty_always", "none", NULL};
@@ -57,52 +58,55 @@ static bool is_valid_posting_day(int64_t v)
 
 #define PAYMENTS_HINT "最多 1000 笔：请合并同一天的还款"
 #define COSTS_HINT    "最多 100 笔：请合并同类费用"
-/* The JSON fields of a loan note. "notes" must be the first row: a single note at the document's
- * root may have "notes": null, but the form for notes inside the list skips that row. */
+/* The JSON fields of a loan note. The same table serves a note at the document's root, which may
+ * have "notes": null, and a note inside the "notes" list, which may not. The entry "notes" must
+ * come first, so that the second use can skip it. */
 static const struct json_field_schema note_members[] = {
     {.name = "notes", .type = FORM_LIST},
-    {MEMBER(claim_note, principal), .type = FORM_MONEY, .required = true},
-    {RATE_MEMBER(claim_note, annual_rate), .required = true},
-    {MEMBER(claim_note, interest_from), .type = FORM_DATE, .required = true},
-    {MEMBER(claim_note, maturity), .type = FORM_DATE, .required = true},
-    {MEMBER(claim_note, cutoff), .type = FORM_DATE}, /* required unless the claim has a cutoff */
-    {RATE_MEMBER(claim_note, penalty_surcharge)},
-    {RATE_MEMBER(claim_note, penalty_rate)},
-    {MEMBER(claim_note, day_base), .type = FORM_NUMBER, .fits = is_valid_days_per_year,
+    {MEMBER(claim_loan_note, principal), .type = FORM_MONEY, .required = true},
+    {RATE_MEMBER(claim_loan_note, annual_rate), .required = true},
+    {MEMBER(claim_loan_note, interest_from), .type = FORM_DATE, .required = true},
+    {MEMBER(claim_loan_note, maturity), .type = FORM_DATE, .required = true},
+    /* A loan note may omit its cutoff date only if the claim has one. */
+    {MEMBER(claim_loan_note, cutoff), .type = FORM_DATE},
+    {RATE_MEMBER(claim_loan_note, penalty_surcharge)},
+    {RATE_MEMBER(claim_loan_note, penalty_rate)},
+    {MEMBER(claim_loan_note, day_base), .type = FORM_NUMBER, .fits = is_valid_days_per_year,
      .is_always_written = true, .hint = "请写 360 或 365"},
-    {MEMBER(claim_note, posting), .type = FORM_CHOICE, .choices = postings,
+    {MEMBER(claim_loan_note, posting), .type = FORM_CHOICE, .choices = postings,
      .hint = "请写 monthly（按月）、quarterly（按季）或 at_maturity（利随本清）"},
-    {MEMBER(claim_note, posting_day), .type = FORM_NUMBER, .fits = is_valid_posting_day,
+    {MEMBER(claim_loan_note, posting_day), .type = FORM_NUMBER, .fits = is_valid_posting_day,
      .hint = "请写 1 至 31"},
-    {LIST_MEMBER(claim_note, pay_days, pay_day_form, CLAIM_PAY_DAYS_MAX),
+    {LIST_MEMBER(claim_loan_note, pay_days, pay_day_form, CLAIM_PAY_DAYS_MAX),
      .hint = "最多 400 个付息日：请从利息已经付清的那一期以后写起"},
-    {MEMBER(claim_note, months), .type = FORM_TRUTH},
-    {LIST_MEMBER(claim_note, rate_steps, step_form, CLAIM_RATE_STEPS_MAX),
+    {MEMBER(claim_loan_note, months), .type = FORM_TRUTH},
+    {LIST_MEMBER(claim_loan_note, rate_steps, step_form, CLAIM_RATE_STEPS_MAX),
      .hint = "最多 400 次调整：请去掉利率没有变化的几次"},
-    {LIST_MEMBER(claim_note, schedule, instalment_form, CLAIM_INSTALMENTS_MAX),
+    {LIST_MEMBER(claim_loan_note, schedule, instalment_form, CLAIM_INSTALMENTS_MAX),
      .hint = "最多 400 期：请合并已经还清的几期"},
-    {MEMBER(claim_note, accelerated_on), .type = FORM_DATE},
-    {MEMBER(claim_note, bankruptcy_on), .type = FORM_DATE},
-    {MEMBER(claim_note, compound_mode), .type = FORM_CHOICE, .choices = modes,
+    {MEMBER(claim_loan_note, accelerated_on), .type = FORM_DATE},
+    {MEMBER(claim_loan_note, bankruptcy_on), .type = FORM_DATE},
+    {MEMBER(claim_loan_note, compound_mode), .type = FORM_CHOICE, .choices = modes,
      .hint = "请写 contract_then_penalty、penalty_always 或 none"},
-    {MEMBER(claim_note, allocation), .type = FORM_CHOICE, .choices = allocations,
+    {MEMBER(claim_loan_note, allocation), .type = FORM_CHOICE, .choices = allocations,
      .hint = "请写 561、principal_first 或 principal_first_90"},
-    {MEMBER(claim_note, interest_order), .type = FORM_ORDER, .choices = interests,
+    {MEMBER(claim_loan_note, interest_order), .type = FORM_ORDER, .choices = interests,
      .hint = "请把 interest、penalty、compound 各写一次"},
-    {LIST_MEMBER(claim_note, payments, payment_form, CLAIM_PAYMENTS_MAX), .hint = PAYMENTS_HINT},
-    {LIST_MEMBER(claim_note, costs, cost_form, CLAIM_COSTS_MAX), .hint = COSTS_HINT},
+    {LIST_MEMBER(claim_loan_note, payments, payment_form, CLAIM_PAYMENTS_MAX),
+     .hint = PAYMENTS_HINT},
+    {LIST_MEMBER(claim_loan_note, costs, cost_form, CLAIM_COSTS_MAX), .hint = COSTS_HINT},
 };
 
 #define NOTE_FORM_FROM(first)                                                                      \
     {                                                                                              \
-        note_members + (first), COUNT_OF(note_members) - (first), sizeof(struct claim_note),       \
+        note_members + (first), COUNT_OF(note_members) - (first), sizeof(struct claim_loan_note),  \
             &claim_note_defaults                                                                   \
     }
 static const struct json_struct_schema single_form = NOTE_FORM_FROM(0),
                                        note_form = NOTE_FORM_FROM(1);
 
 static const struct json_field_schema input_members[] = {
-    {LIST_MEMBER(claim_input, notes, note_form, CLAIM_NOTES_MAX), .least = 1,
+    {LIST_MEMBER(claim_input, notes, note_form, CLAIM_NOTES_MAX), .min_items = 1,
      .hint = "请写 1 至 100 笔借据"},
     {LIST_MEMBER(claim_input, payments, payment_form, CLAIM_PAYMENTS_MAX), .hint = PAYMENTS_HINT},
     {LIST_MEMBER(claim_input, costs, cost_form, CLAIM_COSTS_MAX), .hint = COSTS_HINT},
@@ -111,10 +115,11 @@ static const struct json_field_schema input_members[] = {
 };
 static const struct json_struct_schema input_form = {FORM_OF(claim_input, input_members), NULL};
 
-static enum gz_err require_cutoff(const struct json_node *note, const struct place *at,
-                                  struct json_input_errors *refusals)
+static enum gz_err require_cutoff_date_field(const struct json_node     *note,
+                                             const struct json_location *at,
+                                             struct json_input_errors   *refusals)
 {
-    const struct place here = {.up = at, .name = BYTES_LIT("cutoff")};
+    const struct json_location here = {.parent = at, .name = BYTES_LIT("cutoff")};
     if (note->kind != JSON_OBJECT || json_field_is_present(note, "cutoff")) return GZ_OK;
     return json_input_errors_add(refusals, &here, REFUSAL_REQUIRED, NULL);
 }
@@ -123,25 +128,25 @@ static enum gz_err decode_single_note_claim(const struct json_node   *root,
                                             struct json_input_errors *refusals,
                                             struct claim_input       *in)
 {
-    struct claim_note *note = arena_alloc(refusals->arena, sizeof *note);
+    struct claim_loan_note *note = arena_alloc(refusals->arena, sizeof *note);
     if (note == NULL) return GZ_MEMORY;
     *in = (struct claim_input){.is_single = true, .notes_n = 1, .notes = note};
     TRY(json_schema_read_struct(&single_form, root, NULL, refusals, note));
-    return require_cutoff(root, NULL, refusals);
+    return require_cutoff_date_field(root, NULL, refusals);
 }
 
 static enum gz_err decode_multi_note_claim(const struct json_node   *root,
                                            struct json_input_errors *refusals,
                                            struct claim_input       *in)
 {
-    const struct json_node *notes = json_tree_get(root, BYTES_LIT("notes"));
-    const struct place      list = {.name = BYTES_LIT("notes")};
-    struct place            at = {.up = &list};
+    const struct json_node    *notes = json_tree_get(root, BYTES_LIT("notes"));
+    const struct json_location list = {.name = BYTES_LIT("notes")};
+    struct json_location       at = {.parent = &list};
     *in = (struct claim_input){0};
     TRY(json_schema_read_struct(&input_form, root, NULL, refusals, in));
     if (in->notes == NULL || json_field_is_present(root, "cutoff")) return GZ_OK;
     for (const struct json_node *n = notes->first; n != NULL; n = n->next, at.index++)
-        TRY(require_cutoff(n, &at, refusals));
+        TRY(require_cutoff_date_field(n, &at, refusals));
     return GZ_OK;
 }
 
@@ -160,13 +165,14 @@ enum gz_err claim_input_encode(const struct claim_input *in, struct buf *out)
     return json_schema_write_struct(&input_form, in, out);
 }
 
-enum gz_err claim_bounds_check(const struct claim_input *in, struct json_input_errors *refusals)
+enum gz_err claim_input_check_bounds(const struct claim_input *in,
+                                     struct json_input_errors *refusals)
 {
     TRY(in->is_single ? json_schema_check_struct(&note_form, in->notes, NULL, refusals)
                       : json_schema_check_struct(&input_form, in, NULL, refusals));
     for (size_t i = 0; i < in->notes_n && refusals->n == 0; i++)
         if (claim_cutoff_date(in, &in->notes[i]).year == 0) {
-            const struct place here = {.name = BYTES_LIT("cutoff")};
+            const struct json_location here = {.name = BYTES_LIT("cutoff")};
             return json_input_errors_add(refusals, &here, REFUSAL_REQUIRED, NULL);
         }
     return GZ_OK;

@@ -13,7 +13,8 @@ enum gz_err claim_input_decode(struct bytes text, struct json_input_errors *refu
 enum gz_err claim_input_encode(const struct claim_input *in, struct buf *out);
 /* Adds a validation error to `refusals` for each value that is out of bounds. Use it for input that
  * was built in code, since decoding JSON already checks the bounds. */
-enum gz_err claim_bounds_check(const struct claim_input *in, struct json_input_errors *refusals);
+enum gz_err claim_input_check_bounds(const struct claim_input *in,
+                                     struct json_input_errors *refusals);
 /* Checks that the claim's values are within bounds and consistent. GZ_MALFORMED: `refusals` lists
  * the errors. GZ_MEMORY: the arena is full. */
 enum gz_err claim_input_check(const struct claim_input *in, struct json_input_errors *refusals);

@@ -5,18 +5,19 @@
 
 static const struct bytes line_end = BYTES_LIT("⏎");
 
-struct reader {
+struct template_parser {
     struct arena             *arena;
-    struct document_template *form;
-    struct template_error    *fault;
-    struct bytes              rest;
+    struct document_template *tmpl;
+    struct template_error    *error;
+    struct bytes              unparsed;
     size_t                    line; /* the line on which the current row or text begins */
     size_t                    lines_n;
 };
 
-static enum gz_err fail_at_template_line(struct reader *r, struct bytes what, const char *words)
+static enum gz_err fail_at_template_line(struct template_parser *r, struct bytes offending_text,
+                                         const char *message)
 {
-    *r->fault = (struct template_error){r->line, what, words};
+    *r->error = (struct template_error){r->line, offending_text, message};
     return GZ_MALFORMED;
 }
 
@@ -32,7 +33,7 @@ static struct bytes trim_blanks(struct bytes text)
     return text;
 }
 
-static struct bytes take_line(struct bytes *rest)
+static struct bytes pop_next_line(struct bytes *rest)
 {
     struct bytes line = *rest;
     if (!bytes_take_line(rest, &line)) *rest = bytes_slice(*rest, rest->n, rest->n);
@@ -44,7 +45,7 @@ static bool is_blank_or_comment(struct bytes line)
     return trim_blanks(line).n == 0 || line.p[0] == '#';
 }
 
-static bool is_name(struct bytes text)
+static bool is_valid_template_identifier(struct bytes text)
 {
     for (size_t i = 0; i < text.n; i++) {
         const uint8_t c = text.p[i];
@@ -54,137 +55,141 @@ static bool is_name(struct bytes text)
     return text.n > 0;
 }
 
-/* --- text ------------------------------------------------------------------------------------- */
+/* --- joining a template's continuation lines into one text ------------------------------------ */
 
-/* Appends one template line, trimmed and with ⏎ turned into a line feed. `text` must be large
- * enough. */
-static void add_line(struct bytes line, uint8_t *text, size_t *n)
+/* Appends one template line to `buffer`, trimmed and with each ⏎ sign turned into a line feed. The
+ * buffer must be large enough. */
+static void append_trimmed_template_line(struct bytes line, uint8_t *buffer, size_t *length)
 {
     line = trim_blanks(line);
     while (line.n > 0) {
         if (bytes_starts(line, line_end)) {
-            text[(*n)++] = '\n';
+            buffer[(*length)++] = '\n';
             line = bytes_slice(line, line_end.n, line.n);
             continue;
         }
-        text[(*n)++] = line.p[0];
+        buffer[(*length)++] = line.p[0];
         line = bytes_slice(line, 1, line.n);
     }
 }
 
 /* Consumes and returns the indented lines that follow. */
-static struct bytes take_indented_lines(struct reader *r)
+static struct bytes pop_indented_lines(struct template_parser *r)
 {
-    const uint8_t *start = r->rest.p;
-    for (struct bytes rest = r->rest; rest.n > 0;) {
-        const struct bytes line = take_line(&rest);
+    const uint8_t *start = r->unparsed.p;
+    for (struct bytes rest = r->unparsed; rest.n > 0;) {
+        const struct bytes line = pop_next_line(&rest);
         if (!is_blank_or_comment(line) && !is_space(line.p[0])) break;
-        r->rest = rest;
+        r->unparsed = rest;
         r->lines_n++;
     }
-    return (struct bytes){start, (size_t)(r->rest.p - start)};
+    return (struct bytes){start, (size_t)(r->unparsed.p - start)};
 }
 
 /* Joins `first` and the lines below it into one text. A line that ends in a backslash continues in
  * the next. */
-static enum gz_err join_continuation_lines(struct reader *r, struct bytes first, struct bytes below,
-                                           struct bytes *out)
+static enum gz_err join_continuation_lines(struct template_parser *r, struct bytes first,
+                                           struct bytes below, struct bytes *out)
 {
     uint8_t *text = arena_alloc(r->arena, first.n + below.n + 1);
     size_t   n = 0;
     if (text == NULL) return GZ_MEMORY;
-    add_line(first, text, &n);
+    append_trimmed_template_line(first, text, &n);
     while (below.n > 0) {
-        const struct bytes line = take_line(&below);
+        const struct bytes line = pop_next_line(&below);
         if (is_blank_or_comment(line)) continue;
         if (n > 0 && text[n - 1] == '\\') n--;
         else if (n > 0) text[n++] = '\n';
-        add_line(line, text, &n);
+        append_trimmed_template_line(line, text, &n);
     }
     *out = (struct bytes){text, n};
     return GZ_OK;
 }
 
-/* --- texts and rows --------------------------------------------------------------------------- */
+/* --- parsing a template's reusable snippets and table rows ------------------------------------ */
 
-static enum gz_err read_text(struct reader *r, struct bytes name, struct bytes first)
+static enum gz_err parse_snippet_definition(struct template_parser *r, struct bytes name,
+                                            struct bytes first_line)
 {
-    struct template_named_text *t = arena_alloc(r->arena, sizeof *t);
+    struct template_text_snippet *t = arena_alloc(r->arena, sizeof *t);
     if (t == NULL) return GZ_MEMORY;
-    *t = (struct template_named_text){r->form->texts, name, {0}, r->line};
-    r->form->texts = t;
-    return join_continuation_lines(r, first, take_indented_lines(r), &t->text);
+    *t = (struct template_text_snippet){r->tmpl->texts, name, {0}, r->line};
+    r->tmpl->texts = t;
+    return join_continuation_lines(r, first_line, pop_indented_lines(r), &t->text);
 }
 
-/* Splits the first cell, "[when] [each] KEY (proof)", into its parts. */
-static enum gz_err read_key(struct reader *r, struct paper_line *row)
+/* Parses the first cell of a template row. It has up to two lists or conditions in square brackets,
+ * then the row's key, and optionally the kinds of supporting evidence in parentheses. */
+static enum gz_err parse_first_cell_of_row(struct template_parser *r, struct template_row *row)
 {
     struct bytes key = row->cells[0];
     while (key.n > 0 && key.p[0] == '[') {
         const size_t end = bytes_find(key, ']');
-        if (end == key.n || row->each.n > 0)
+        if (end == key.n || row->inner_list_or_condition.n > 0)
             return fail_at_template_line(r, key, "行首应有至多两对 [ ]");
-        *(row->when.n == 0 ? &row->when : &row->each) = bytes_slice(key, 1, end);
+        *(row->outer_list_or_condition.n == 0 ? &row->outer_list_or_condition
+                                              : &row->inner_list_or_condition) =
+            bytes_slice(key, 1, end);
         key = trim_blanks(bytes_slice(key, end + 1, key.n));
     }
     if (key.n > 0 && key.p[key.n - 1] == ')') {
         const size_t from = bytes_find(key, '(');
         if (from == key.n) return fail_at_template_line(r, key, "证据种类前缺少 (");
-        row->proof = bytes_slice(key, from + 1, key.n - 1);
+        row->evidence_kinds = bytes_slice(key, from + 1, key.n - 1);
         key = trim_blanks(bytes_slice(key, 0, from));
     }
     row->cells[0] = key;
     return GZ_OK;
 }
 
-static enum gz_err read_row(struct reader *r, struct bytes line)
+static enum gz_err parse_template_row(struct template_parser *r, struct bytes line)
 {
-    struct paper_line *row = arena_alloc(r->arena, sizeof *row);
+    struct template_row *row = arena_alloc(r->arena, sizeof *row);
     if (row == NULL) return GZ_MEMORY;
-    row->line = r->line;
+    row->line_number = r->line;
     for (bool more = true; more;) {
         const size_t end = bytes_find(line, '|');
         more = end < line.n;
         if (row->cells_n == PAPER_CELLS_MAX) return fail_at_template_line(r, line, "栏数过多");
         TRY(join_continuation_lines(r, bytes_slice(line, 0, end),
-                                    more ? (struct bytes){0} : take_indented_lines(r),
+                                    more ? (struct bytes){0} : pop_indented_lines(r),
                                     &row->cells[row->cells_n++]));
         line = bytes_slice(line, end + more, line.n);
     }
     if (row->cells_n == 1)
         return fail_at_template_line(r, row->cells[0], "行内各栏之间应有 |；文字写作“名称 = …”");
-    TRY(read_key(r, row));
-    if (r->form->rows == NULL) r->form->rows = row;
-    else r->form->last_row->next = row;
-    r->form->last_row = row;
+    TRY(parse_first_cell_of_row(r, row));
+    if (r->tmpl->rows == NULL) r->tmpl->rows = row;
+    else r->tmpl->last_row->next = row;
+    r->tmpl->last_row = row;
     return GZ_OK;
 }
 
 enum gz_err document_template_parse(struct bytes file, struct arena *arena,
-                                    struct document_template *form, struct template_error *fault)
+                                    struct document_template *tmpl, struct template_error *error)
 {
-    struct reader r = {.arena = arena, .form = form, .fault = fault, .rest = file};
-    if (bytes_starts(file, BYTES_LIT("\xef\xbb\xbf"))) r.rest = bytes_slice(file, 3, file.n);
+    struct template_parser r = {.arena = arena, .tmpl = tmpl, .error = error, .unparsed = file};
+    if (bytes_starts(file, BYTES_LIT("\xef\xbb\xbf"))) r.unparsed = bytes_slice(file, 3, file.n);
     if (!text_is_utf8(file))
         return fail_at_template_line(&r, (struct bytes){0}, "文件应存为 UTF-8 编码");
-    while (r.rest.n > 0) {
-        struct bytes line = take_line(&r.rest);
+    while (r.unparsed.n > 0) {
+        struct bytes line = pop_next_line(&r.unparsed);
         r.line = ++r.lines_n;
         if (is_blank_or_comment(line)) continue;
         if (is_space(line.p[0])) return fail_at_template_line(&r, line, "缩进的行上面没有行或名称");
         const size_t       equals = bytes_find(line, '=');
         const struct bytes name = trim_blanks(bytes_slice(line, 0, equals));
-        if (equals < line.n && is_name(name))
-            TRY(read_text(&r, name, bytes_slice(line, equals + 1, line.n)));
-        else TRY(read_row(&r, line));
+        if (equals < line.n && is_valid_template_identifier(name))
+            TRY(parse_snippet_definition(&r, name, bytes_slice(line, equals + 1, line.n)));
+        else TRY(parse_template_row(&r, line));
     }
     return GZ_OK;
 }
 
-const struct template_named_text *document_template_find_text(const struct document_template *form,
-                                                              struct bytes                    name)
+const struct template_text_snippet *document_template_find_snippet(
+    const struct document_template *tmpl, struct bytes name)
 {
-    for (const struct template_named_text *t = form->texts; t != NULL; t = t->next)
+    for (const struct template_text_snippet *t = tmpl->texts; t != NULL; t = t->next)
         if (bytes_eq(t->name, name)) return t;
     return NULL;
 }

@@ -1,50 +1,53 @@
-/* Parses a document template (`form`): the rows and wording of a court document, in a file that
- * lawyers maintain. The top of data/forms/texts.txt describes the syntax. Pure. */
+/* Parses a document template: the rows and wording of a court document, in a file that lawyers
+ * maintain. The top of data/forms/texts.txt describes the syntax. Pure. */
 #pragma once
 #include "base/arena.h"
 #include "base/embedded.h"
-#include "litigation/court_document.h"
+#include "litigation/court_document_rows.h"
 
-/* A named text that other parts of the template refer to. `title`, `head`, `foot` and `columns` are
- * such texts too. Line feeds separate its lines. */
-struct template_named_text {
-    const struct template_named_text *next; /* the text defined before this one */
-    struct bytes                      name, text;
-    size_t                            line;
+/* A reusable snippet of text in a document template, which other parts of the template insert by
+ * name. The document's title, header, footer and column headings are snippets too. Line feeds
+ * separate its lines. */
+struct template_text_snippet {
+    const struct template_text_snippet *next; /* the snippet defined before this one */
+    struct bytes                        name, text;
+    size_t                              line_number;
 };
-struct paper_line {
-    struct paper_line *next;
-    /* The lists or conditions that repeat or omit the row. `each` is evaluated within `when`. If
-     * both are empty, the row appears once. */
-    struct bytes       when, each;
-    struct bytes       proof; /* the kinds of evidence that prove the row */
-    size_t             cells_n, line;
-    struct bytes       cells[PAPER_CELLS_MAX];
+struct template_row {
+    struct template_row *next;
+    /* Each of these two names a list or a condition. The row is repeated for every item of a list,
+     * and omitted if a condition is false. The inner one is evaluated for each item of the outer
+     * one. If both are empty, the row appears once. */
+    struct bytes         outer_list_or_condition, inner_list_or_condition;
+    struct bytes         evidence_kinds; /* the kinds of evidence that prove the row */
+    size_t               cells_n, line_number;
+    struct bytes         cells[PAPER_CELLS_MAX];
 };
 struct document_template {
-    const struct template_named_text
-                      *texts; /* newest first, so that the last definition of a name wins */
-    struct paper_line *rows, *last_row;
+    const struct template_text_snippet
+        *texts; /* the reusable snippets, newest first, so that a name's last definition wins */
+    struct template_row *rows, *last_row;
 };
 
 /* An error in a template, reported to its author. */
 struct template_error {
-    size_t       line;  /* the line where the row or text begins; 0: unknown */
-    struct bytes what;  /* the offending name or character */
-    const char  *words; /* the error message */
+    size_t       line;           /* the line where the row or text begins; 0: unknown */
+    struct bytes offending_text; /* the offending name or character */
+    const char  *message;
 };
 
-/* A marker byte that precedes the hidden date by which a rendered line is sorted. No value contains
- * this byte. */
+/* In a rendered line, this marker byte precedes a hidden date by which the lines are sorted. No
+ * template value contains this byte. */
 enum { FORM_DATED = 0x01 };
 
-/* Adds the file's texts and rows to *form, in the arena. GZ_MALFORMED: *fault has the details. */
+/* Parses a template file, and adds its snippets and table rows to *tmpl, in the arena.
+ * GZ_MALFORMED: *error has the details. */
 enum gz_err document_template_parse(struct bytes file, struct arena *arena,
-                                    struct document_template *form, struct template_error *fault);
+                                    struct document_template *tmpl, struct template_error *error);
 
-/* Returns the text with this name, or NULL. */
-const struct template_named_text *document_template_find_text(const struct document_template *form,
-                                                              struct bytes                    name);
+/* Returns the template's reusable snippet with this name, or NULL. */
+const struct template_text_snippet *document_template_find_snippet(
+    const struct document_template *tmpl, struct bytes name);
 
 /* The files of data/forms, embedded in the executable. */
 extern const struct embedded_file paper_forms[];

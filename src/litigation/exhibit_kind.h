@@ -6,7 +6,7 @@
     "identity check contract guarantee security drawdown repayment reminder acceleration "         \
     "succession cost calculation other"
 
-/* The kinds of annex. An annex supports or qualifies the main evidence, and an adverse annex is
- * unfavourable to the bank. */
+/* The kinds of annex, which is supporting material for a main exhibit. The adverse kinds are
+ * unfavourable to the bank, such as a failed check or an undelivered notice. */
 #define SUIT_ADVERSE_ANNEXES "failed_check withdrawn undelivered"
 #define SUIT_ANNEXES         "original operator check consent demand " SUIT_ADVERSE_ANNEXES

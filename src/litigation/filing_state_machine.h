@@ -1,12 +1,12 @@
 /* The filer's state machine for delivering a filing of any kind to a court, even if requests or
- * responses get lost. Pure: the caller must store the context and the filing's bytes before it
- * carries out an action. */
+ * responses get lost. Pure: the caller must store the delivery state and the filing's bytes before
+ * it carries out an action. */
 #pragma once
 #include <stdbool.h>
 #include <stdint.h>
 
 #include "base/bytes.h"
-#include "litigation/filing_task.h"
+#include "litigation/filing_staff_tasks.h"
 
 enum {
     FILING_FENCE_S = 900, /* the court rejects a request that arrives this long after it was sent */
@@ -15,7 +15,8 @@ enum {
     FILING_ACTS_MAX = 5,
 };
 
-/* Columns: number, constant, name, Chinese label. The numbers are stored, so only append. */
+/* The states of a filing's delivery to the court. Columns: number, constant, name, Chinese label.
+ * The numbers are stored, so only append rows. */
 #define FILING_STATES(X)                                                                           \
     X(1, READY, "ready", "待提交")                                                                 \
     X(2, SENT, "sent", "已发出，待答复")                                                           \
@@ -31,25 +32,27 @@ enum filing_state {
 };
 
 enum filing_event_kind {
-    FILING_DUE,    /* the wait that FILING_WAIT requested is over */
-    FILING_STATUS, /* a response, query, list or callback shows that the court has our filing */
-    FILING_OTHER,  /* the court has different content under our reference */
+    FILING_WAIT_OVER, /* the delay that a FILING_WAIT action requested is over */
+    FILING_STATUS,    /* the court has reported the filing's status, and so has received it */
+    FILING_CONTENT_CONFLICT, /* the court holds a different filing under the same reference number
+                              */
     FILING_DEFECTS,
     FILING_REFUSED, /* the request failed, and certainly had no effect */
-    FILING_LOST,    /* no definite response; also raised by a restart in the state FILING_SENT */
+    FILING_LOST,    /* the court gave no definite response, or we restarted while waiting for one */
     FILING_ABSENT,  /* a query found no such filing at the court */
-    FILING_MEND,    /* a person has approved changed content */
+    FILING_AMEND,   /* a person has approved changed content */
     FILING_DROP,    /* a person abandons the filing */
     FILING_RESEND,  /* the court has lost the filing, and a person resends it unchanged */
 };
 struct filing_event {
     enum filing_event_kind kind;
-    int64_t                at_s;    /* the time of the event, in Unix seconds */
-    int64_t                after_s; /* for FILING_REFUSED: the Retry-After value */
-    /* The version number of the court's status. Only a FILING_STATUS event sets it. */
-    uint64_t               version;
-    struct bytes           court_state; /* the filing's state at the court, such as "accepted" */
-    bool                   is_fee_open; /* the court fee is not paid in full */
+    int64_t                at_s; /* the time of the event, in Unix seconds */
+    /* For a failed request, the seconds in the court's Retry-After header. */
+    int64_t                retry_after_s;
+    /* For a FILING_STATUS event, the version number of the court's status report on the filing. */
+    uint64_t               status_version;
+    struct bytes           court_state;   /* the filing's state at the court, such as "accepted" */
+    bool                   is_fee_unpaid; /* the court fee is not paid in full */
 };
 
 /* The stored state of one filing. A new filing starts as {.state = FILING_READY}. */
@@ -57,30 +60,36 @@ struct filing_delivery_state {
     enum filing_state state;
     uint64_t          version; /* the version of the newest status received from the court */
     /* Until this time an earlier request may still take effect at the court; 0: none can. */
-    int64_t           fence_s;
+    int64_t           in_flight_until_s;
     int64_t           sent_s; /* when the filing was last sent */
-    uint32_t          tries;
+    uint32_t          retry_count;
 };
 
-enum filing_action_kind { FILING_SEND, FILING_QUERY, FILING_KEEP, FILING_WAIT, FILING_RAISE_TASK };
+enum filing_action_kind {
+    FILING_SEND,
+    FILING_QUERY,
+    FILING_STORE_STATUS,
+    FILING_WAIT,
+    FILING_RAISE_TASK
+};
 struct filing_actions {
     size_t n;
     struct filing_action {
         enum filing_action_kind kind;
-        int64_t                 wait_s; /* for FILING_WAIT: the delay until the event FILING_DUE */
-        enum filing_staff_task  task;   /* for FILING_RAISE_TASK: the task to give to staff */
+        int64_t wait_s; /* for FILING_WAIT: the delay until the event FILING_WAIT_OVER */
+        enum filing_staff_task task; /* for FILING_RAISE_TASK: the task to give to staff */
     } list[FILING_ACTS_MAX];
 };
 
-/* Applies an event to a filing's state, and lists the actions to carry out in order. After
- * FILING_MEND (an approved edit), the new content may replace the old only if the state is then
+/* Applies an event to a filing's state, and lists the actions to carry out in order. After the
+ * event FILING_AMEND, the caller may replace the filing's content only if the new state is
  * FILING_READY. */
-void filing_state_apply_event(struct filing_delivery_state *c, const struct filing_event *e,
+void filing_state_apply_event(struct filing_delivery_state *delivery, const struct filing_event *e,
                               struct filing_actions *out);
 
 const char            *filing_state_name(enum filing_state s);
 const char            *filing_state_label(enum filing_state s);
 const char            *filing_task_name(enum filing_staff_task t);
 const char            *filing_task_message(enum filing_staff_task t);
-bool                   filing_task_closes_itself(enum filing_staff_task t);
+bool                   filing_task_closes_automatically(enum filing_staff_task t);
 enum filing_staff_task filing_task_from_name(struct bytes name); /* FILING_TASK_NONE if unknown */

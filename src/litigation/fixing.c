@@ -1,7 +1,7 @@
 #include "litigation/fixing.h"
 
 #include "base/beijing.h"
-#include "base/date_text.h"
+#include "base/chinese_date.h"
 
 #include <stdio.h>
 
@@ -17,53 +17,53 @@ int64_t fixing_days(const struct fixing *f)
     return date_is_present(f->happened) ? date_to_days(f->fixed) - date_to_days(f->happened) : -1;
 }
 
-void recording_delay_add_source(struct fixing *paper, const struct fixing *record)
+void recording_delay_merge_source_record(struct fixing *document, const struct fixing *record)
 {
     const int64_t days = fixing_days(record);
-    paper->basis.records++;
+    document->basis.records++;
     if (days < 0) {
-        paper->basis.is_checked = false;
+        document->basis.is_checked = false;
         return;
     }
-    paper->basis.at_once += days == 0;
-    if (days > paper->basis.days) paper->basis.days = days;
-    if (!date_is_present(paper->basis.since) ||
-        date_to_days(record->fixed) < date_to_days(paper->basis.since))
-        paper->basis.since = record->fixed;
+    document->basis.at_once += days == 0;
+    if (days > document->basis.days) document->basis.days = days;
+    if (!date_is_present(document->basis.since) ||
+        date_to_days(record->fixed) < date_to_days(document->basis.since))
+        document->basis.since = record->fixed;
 }
 
-bool recording_delay_is_late(const struct fixing *f)
+bool recording_delay_is_late(const struct fixing *dates)
 {
-    return fixing_days(f) > FIXING_LATE_DAYS;
+    return fixing_days(dates) > RECORDING_LATE_DAYS;
 }
 
-const char *recording_delay_status_colour(const struct fixing *f)
+const char *recording_delay_status_colour(const struct fixing *dates)
 {
-    const int64_t days = fixing_days(f);
+    const int64_t days = fixing_days(dates);
     if (days == 0) return "ok";
-    const bool lacks_day = days < 0 && date_is_present(f->fixed) && !f->is_made;
-    return lacks_day || recording_delay_is_late(f) ? "warn" : "wait";
+    const bool lacks_day = days < 0 && date_is_present(dates->fixed) && !dates->is_made;
+    return lacks_day || recording_delay_is_late(dates) ? "warn" : "wait";
 }
 
-const char *recording_delay_short_label(const struct fixing *f, char out[FIXING_SHORT_SIZE])
+const char *recording_delay_short_label(const struct fixing *dates, char out[DELAY_LABEL_SIZE])
 {
-    const int64_t days = fixing_days(f);
-    if (!date_is_present(f->fixed)) return "未存证";
-    if (f->is_made && days < 0) return "原始记录未核对";
-    if (f->is_made) return days == 0 ? "原始记录当日存证" : "原始记录存在延迟存证";
-    if (!date_is_present(f->happened)) return "发生时间未载明";
+    const int64_t days = fixing_days(dates);
+    if (!date_is_present(dates->fixed)) return "未存证";
+    if (dates->is_made && days < 0) return "原始记录未核对";
+    if (dates->is_made) return days == 0 ? "原始记录当日存证" : "原始记录存在延迟存证";
+    if (!date_is_present(dates->happened)) return "发生时间未载明";
     if (days < 0) return "发生日期存疑";
     if (days == 0) return "当日存证";
-    (void)snprintf(out, FIXING_SHORT_SIZE, "延迟 %lld 天存证", (long long)days);
+    (void)snprintf(out, DELAY_LABEL_SIZE, "延迟 %lld 天存证", (long long)days);
     return out;
 }
 
-static enum gz_err add_source_records_sentence(const struct fixing *f, struct buf *out)
+static enum gz_err append_source_records_delay_sentence(const struct fixing *dates, struct buf *out)
 {
-    const int64_t            days = fixing_days(f);
-    const unsigned long long all = f->basis.records, late = all - f->basis.at_once;
+    const int64_t            days = fixing_days(dates);
+    const unsigned long long all = dates->basis.records, late = all - dates->basis.at_once;
     TRY(buf_add_str(out, "为起诉制作，"));
-    TRY(date_append_in_chinese(f->fixed, out));
+    TRY(date_append_in_chinese(dates->fixed, out));
     if (days < 0) return buf_add_str(out, "存证。所依据的原始记录未核对。");
     if (days == 0) return buf_addf(out, "存证。所依据的 %llu 条原始记录均于发生当日存证。", all);
     return buf_addf(out,
@@ -78,7 +78,7 @@ enum gz_err fixing_add_sentence(const struct fixing *f, struct buf *out)
     const int64_t     days = fixing_days(f);
     if (!date_is_present(f->fixed))
         return buf_add_str(out, "该材料未存证，其形成时间和是否改动需以其他方式证明。");
-    if (f->is_made) return add_source_records_sentence(f, out);
+    if (f->is_made) return append_source_records_delay_sentence(f, out);
     if (days < 0) {
         TRY(buf_add_str(out, date_is_present(f->happened) ? "所载发生日期晚于存证日期。"
                                                           : "发生时间未载明。"));

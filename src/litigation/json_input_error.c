@@ -3,7 +3,7 @@
 #include "base/text.h"
 #include "core/json.h"
 
-static const struct json_input_error_text {
+static const struct json_error_name_and_message {
     const char *name, *detail;
 } texts[] = {
     [REFUSAL_JSON] = {"json", "不是可以读取的 JSON：请用 UTF-8 编码，全文不超过 1 MiB，嵌套不超过 "
@@ -27,51 +27,51 @@ static const struct json_input_error_text {
 };
 
 /* Appends a key as part of a JSON pointer, with ~ and / escaped. */
-static enum gz_err add_name(struct bytes name, struct buf *out)
+static enum gz_err append_json_pointer_key(struct bytes key, struct buf *out)
 {
-    for (size_t i = 0; i < name.n; i++) {
-        if (name.p[i] == '~') TRY(buf_add_str(out, "~0"));
-        else if (name.p[i] == '/') TRY(buf_add_str(out, "~1"));
-        else TRY(buf_add_byte(out, name.p[i]));
+    for (size_t i = 0; i < key.n; i++) {
+        if (key.p[i] == '~') TRY(buf_add_str(out, "~0"));
+        else if (key.p[i] == '/') TRY(buf_add_str(out, "~1"));
+        else TRY(buf_add_byte(out, key.p[i]));
     }
     return GZ_OK;
 }
 
-enum gz_err json_location_to_pointer(const struct place *at, struct buf *out)
+enum gz_err json_location_to_pointer(const struct json_location *at, struct buf *out)
 {
     char digits[TEXT_U64_SIZE];
     if (at == NULL) return GZ_OK;
-    TRY(json_location_to_pointer(at->up,
-                                 out)); /* our documents are shallow, so recursion is safe */
+    TRY(json_location_to_pointer(at->parent,
+                                 out)); /* JSON inputs are shallow, so recursion is safe */
     TRY(buf_add_byte(out, '/'));
     if (at->name.p == NULL) return buf_add_str(out, text_of_u64(at->index, digits));
-    return add_name(at->name, out);
+    return append_json_pointer_key(at->name, out);
 }
 
-enum gz_err json_input_errors_add(struct json_input_errors *r, const struct place *at,
+enum gz_err json_input_errors_add(struct json_input_errors *errors, const struct json_location *at,
                                   enum json_input_error_code code, const char *detail)
 {
     DEFER(buf_fini) struct buf pointer = {0};
-    struct refusal *new = arena_alloc(r->arena, sizeof *new);
+    struct json_input_error *new = arena_alloc(errors->arena, sizeof *new);
     if (new == NULL) return GZ_MEMORY;
     TRY(json_location_to_pointer(at, &pointer));
-    uint8_t *p = arena_alloc(r->arena, pointer.n);
+    uint8_t *p = arena_alloc(errors->arena, pointer.n);
     if (p == NULL) return GZ_MEMORY;
     if (pointer.n > 0) memcpy(p, pointer.p, pointer.n);
-    *new = (struct refusal){.code = code,
-                            .pointer = {p, pointer.n},
-                            .detail = detail != NULL ? detail : texts[code].detail};
-    if (r->first == NULL) r->first = new;
-    else r->last->next = new;
-    r->last = new;
-    r->n++;
+    *new = (struct json_input_error){.code = code,
+                                     .pointer = {p, pointer.n},
+                                     .detail = detail != NULL ? detail : texts[code].detail};
+    if (errors->first == NULL) errors->first = new;
+    else errors->last->next = new;
+    errors->last = new;
+    errors->n++;
     return GZ_OK;
 }
 
 enum gz_err json_input_errors_encode(const struct json_input_errors *r, struct buf *out)
 {
     TRY(buf_add_str(out, "{\"errors\":["));
-    for (const struct refusal *x = r->first; x != NULL; x = x->next) {
+    for (const struct json_input_error *x = r->first; x != NULL; x = x->next) {
         TRY(buf_add_str(out, x == r->first ? "{\"pointer\":" : ",{\"pointer\":"));
         TRY(json_add_string(x->pointer, out));
         TRY(buf_add_all(out, ",\"code\":\"", texts[x->code].name, "\",\"detail\":"));

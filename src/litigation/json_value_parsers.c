@@ -2,20 +2,22 @@
 
 #include "base/text.h"
 
-/* Parses a decimal with at most whole_max digits before the point and `places` after it. The result
- * is scaled by 10 to the power of `places`. */
-static bool decode_decimal(struct bytes text, size_t whole_max, size_t places, int64_t *out)
+/* Parses a decimal with at most max_integer_digits digits before the point and `decimal_places`
+ * after it. The result is scaled by 10 to the power of `decimal_places`. */
+static bool parse_scaled_decimal(struct bytes text, size_t max_integer_digits,
+                                 size_t decimal_places, int64_t *out)
 {
     const size_t point = bytes_find(text, '.');
     int64_t      v = 0;
-    if (point == 0 || point > whole_max || (point > 1 && text.p[0] == '0')) return false;
-    if (point + 1 == text.n || (point < text.n && text.n - point - 1 > places)) return false;
+    if (point == 0 || point > max_integer_digits || (point > 1 && text.p[0] == '0')) return false;
+    if (point + 1 == text.n || (point < text.n && text.n - point - 1 > decimal_places))
+        return false;
     for (size_t i = 0; i < text.n; i++) {
         if (i == point) continue;
         if (text.p[i] < '0' || text.p[i] > '9') return false;
         v = v * 10 + (text.p[i] - '0');
     }
-    for (size_t i = point < text.n ? text.n - point - 1 : 0; i < places; i++) v *= 10;
+    for (size_t i = point < text.n ? text.n - point - 1 : 0; i < decimal_places; i++) v *= 10;
     *out = v;
     return true;
 }
@@ -23,7 +25,7 @@ static bool decode_decimal(struct bytes text, size_t whole_max, size_t places, i
 bool input_money_decode(struct bytes text, struct money *out)
 {
     int64_t v;
-    if (!decode_decimal(text, 12, 2, &v)) return false;
+    if (!parse_scaled_decimal(text, 12, 2, &v)) return false;
     *out = money_of_fen(v);
     return true;
 }
@@ -31,12 +33,12 @@ bool input_money_decode(struct bytes text, struct money *out)
 bool input_rate_decode(struct bytes text, int32_t *ppm)
 {
     int64_t v;
-    if (!decode_decimal(text, 3, 4, &v) || v > INPUT_RATE_MAX_PPM) return false;
+    if (!parse_scaled_decimal(text, 3, 4, &v) || v > INPUT_RATE_MAX_PPM) return false;
     *ppm = (int32_t)v;
     return true;
 }
 
-bool input_date_is_in_range(struct date d)
+bool input_date_is_in_accepted_years(struct date d)
 {
     return date_is_real(d) && d.year >= INPUT_YEAR_FIRST && d.year <= INPUT_YEAR_LAST;
 }
@@ -44,7 +46,7 @@ bool input_date_is_in_range(struct date d)
 bool input_date_decode(struct bytes text, struct date *out)
 {
     struct date d;
-    if (date_decode(text, &d) != GZ_OK || !input_date_is_in_range(d)) return false;
+    if (date_decode(text, &d) != GZ_OK || !input_date_is_in_accepted_years(d)) return false;
     *out = d;
     return true;
 }

@@ -18,7 +18,7 @@ bool input_money_decode(struct bytes text, struct money *out);
 bool input_rate_decode(struct bytes text, int32_t *ppm);
 /* Parses YYYY-MM-DD, which must be a real day in the years INPUT_YEAR_FIRST to INPUT_YEAR_LAST. */
 bool input_date_decode(struct bytes text, struct date *out);
-bool input_date_is_in_range(struct date d);
+bool input_date_is_in_accepted_years(struct date d);
 /* Whether the UTF-8 text has 1 to INPUT_TEXT_MAX characters. */
 bool input_text_has_valid_length(struct bytes text);
 /* Parses a JSON number without a fraction or exponent. Digits after the 18th are dropped, so a huge

@@ -10,17 +10,17 @@ static uint32_t normalise_rune_for_compare(uint32_t rune)
         uint32_t from, to;
     } same[] = {{' ', 0},         {'\t', 0},        {0x3000, 0},  {'x', 'X'},
                 {0x00B7, 0x2022}, {0x30FB, 0x2022}, {0x2014, '-'}};
-    if (rune >= WIDE && rune <= WIDE_END) rune -= WIDER; /* full-width forms, as in （１８号） */
+    if (rune >= WIDE && rune <= WIDE_END) rune -= WIDER; /* maps full-width characters to ASCII */
     for (size_t i = 0; i < COUNT_OF(same); i++)
         if (same[i].from == rune) return same[i].to;
     return rune;
 }
 
 /* Returns the next character that is not ignored, or 0 at the end. The text must be valid UTF-8. */
-static uint32_t next_significant_rune(struct bytes text, size_t *at)
+static uint32_t next_significant_rune(struct bytes text, size_t *offset)
 {
-    while (*at < text.n) {
-        const uint32_t rune = normalise_rune_for_compare(text_next_rune(text, at));
+    while (*offset < text.n) {
+        const uint32_t rune = normalise_rune_for_compare(text_next_rune(text, offset));
         if (rune != 0) return rune;
     }
     return 0;
@@ -40,17 +40,17 @@ static bool is_han_character_outside_gbk(uint32_t rune)
            rune >= HAN_B;
 }
 
-enum text_match_result texts_compare_leniently(struct bytes ours, struct bytes theirs)
+enum text_match_result texts_compare_leniently(struct bytes recorded, struct bytes external)
 {
     enum text_match_result end = TEXTS_SAME;
-    size_t                 ours_at = 0, theirs_at = 0;
+    size_t                 recorded_offset = 0, external_offset = 0;
     for (;;) {
-        const uint32_t a = next_significant_rune(ours, &ours_at),
-                       b = next_significant_rune(theirs, &theirs_at);
+        const uint32_t a = next_significant_rune(recorded, &recorded_offset),
+                       b = next_significant_rune(external, &external_offset);
         if (a == 0 && b == 0) return end;
         if (a == b) continue;
         if (a == 0 || b == 0 || !is_han_character_outside_gbk(a)) return TEXTS_DIFFER;
-        end = TEXTS_RARE;
+        end = TEXTS_SAME_BUT_RARE_CHARS;
     }
 }
 
@@ -69,12 +69,12 @@ bool id_numbers_match(struct bytes a, struct bytes b)
     }
 }
 
-bool text_ends_with_leniently(struct bytes whole, struct bytes end)
+bool text_ends_with_leniently(struct bytes text, struct bytes suffix)
 {
     size_t nothing = 0;
-    if (next_significant_rune(end, &nothing) == 0) return false;
-    for (size_t at = 0; at < whole.n; (void)text_next_rune(whole, &at))
-        if (texts_compare_leniently(bytes_slice(whole, at, whole.n), end) == TEXTS_SAME)
+    if (next_significant_rune(suffix, &nothing) == 0) return false;
+    for (size_t at = 0; at < text.n; (void)text_next_rune(text, &at))
+        if (texts_compare_leniently(bytes_slice(text, at, text.n), suffix) == TEXTS_SAME)
             return true;
     return false;
 }

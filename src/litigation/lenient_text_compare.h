@@ -5,13 +5,14 @@
 
 enum text_match_result {
     TEXTS_SAME,
-    TEXTS_RARE, /* equal except for rare characters that old systems cannot store: 𠮷祥 and 吉祥 */
+    TEXTS_SAME_BUT_RARE_CHARS, /* equal except for rare characters that old systems cannot store */
     TEXTS_DIFFER
 };
-/* Compares a text in our record with another system's. Rare characters in `ours` may differ in
- * `theirs`, which gives TEXTS_RARE. */
-enum text_match_result texts_compare_leniently(struct bytes ours, struct bytes theirs);
+/* Compares a text from our records with the same text from another system. A rare character in
+ * `recorded` may differ in `external`, which gives TEXTS_SAME_BUT_RARE_CHARS. */
+enum text_match_result texts_compare_leniently(struct bytes recorded, struct bytes external);
 /* Compares identity or licence numbers, ignoring spaces, character width and letter case. */
 bool                   id_numbers_match(struct bytes a, struct bytes b);
-/* Whether `whole` ends with `end`, ignoring spaces and character width. False if `end` is blank. */
-bool                   text_ends_with_leniently(struct bytes whole, struct bytes end);
+/* Whether `text` ends with `suffix`, ignoring spaces and character width. False if `suffix` is
+ * blank. */
+bool                   text_ends_with_leniently(struct bytes text, struct bytes suffix);

@@ -1,7 +1,7 @@
-/* Whether a court holds all records of a sued loan (还款记录完整性). A loan's records are numbered
- * consecutively within each of its record groups (matters), so a gap reveals a missing record. The
- * bank regularly records a tally (记录清点) of the last numbers, which limits the time in which it
- * could drop the newest records. Pure. */
+/* Describes whether a court holds all records of a sued loan (还款记录完整性). A loan's records
+ * form one or more groups (matters) and are numbered consecutively in each, so a gap reveals a
+ * missing record. Dropping the newest records would leave no gap. So the bank regularly records a
+ * tally (记录清点), which lists each group's last record. Pure. */
 #pragma once
 #include "base/date.h"
 #include "core/verify_set.h"
@@ -17,85 +17,97 @@ enum {
     CHAIN_PERIODS_MAX = 128,
 };
 
-/* Whether this is one of the eight record kinds from which a claim is calculated. A correction is
- * not one of them. */
+/* Whether this is one of the eight kinds of record from which a claim is calculated. Correction
+ * records do not count. */
 bool record_kind_affects_claim(struct bytes kind);
 
-/* One line of a tally, the bank's regular statement of a loan's last records. It names one of the
- * loan's record groups (matters) and that group's last entry. */
-struct group_last_record {
-    char        handle[ENTRY_MATTER_SIZE + 1];
+/* The newest record in one group of a loan's records. The bank regularly records a list of these (a
+ * tally), so that the court can tell if the newest records are missing. */
+struct record_group_newest_record {
+    char        group_id[ENTRY_MATTER_SIZE + 1];
     uint64_t    seq;
     struct hash fingerprint;
 };
-/* Appends a line `HANDLE SEQ FINGERPRINT_HEX`, after a line feed unless `matters` is empty. */
-enum gz_err group_last_record_encode(const struct group_last_record *m, struct buf *matters);
-/* Parses and removes the first line of *matters. GZ_MISSING: no line is left. GZ_MALFORMED: the
- * line is not `HANDLE SEQ FINGERPRINT_HEX`. */
-enum gz_err group_last_record_decode(struct bytes *matters, struct group_last_record *out);
+/* Appends a group's newest record as a line `GROUP_ID SEQ FINGERPRINT_HEX`. A line feed separates
+ * it from any earlier line. */
+enum gz_err record_group_newest_record_encode(const struct record_group_newest_record *m,
+                                              struct buf                              *lines);
+/* Parses and removes the first of `lines`, each of which names the newest record in one group of a
+ * loan's records. GZ_MISSING: no line is left. GZ_MALFORMED: it is not `GROUP_ID SEQ
+ * FINGERPRINT_HEX`. */
+enum gz_err record_group_newest_record_decode(struct bytes                      *lines,
+                                              struct record_group_newest_record *out);
 
-/* Whether a court has all of a loan's records. The first value that applies is the result. The
- * values' numbers are stored. */
-enum completeness_verdict {
+/* Whether a court has all of a loan's records. If several values apply, the first one is the
+ * verdict. The values' numbers are stored, so they must not change. */
+enum loan_records_completeness_verdict {
     CHAIN_NONE,         /* the bank has delivered none of the loan's records */
     CHAIN_CONTRADICTED, /* two of the loan's records contradict each other */
-    /* A record's number is missing, or no tally (the bank's list of last records) covers the
-     * loan. */
+    /* A record is missing from the numbered sequence, or the bank has never recorded which of the
+     * loan's records are the newest. */
     CHAIN_GAP,
-    /* A record that the claim or this check depends on does not disclose a required field. */
+    /* A record hides a field that is needed to calculate the claim or to check completeness. */
     CHAIN_WITHHELD,
-    /* The bank's newest list of last records is too old, or a correction was not delivered. */
+    /* The bank's latest list of the loan's newest records is too old, or the court has not received
+     * a correction. */
     CHAIN_STALE,
-    CHAIN_WHOLE,
+    CHAIN_COMPLETE,
     CHAIN_RESULTS,
 };
 const char *completeness_verdict_name(
-    enum completeness_verdict r); /* such as "none" or "contradicted" */
-/* Finds a result by its name. GZ_MALFORMED: no result has this name. */
-enum gz_err completeness_verdict_decode(struct bytes name, enum completeness_verdict *out);
-/* Whether the result counts against the complaint: records contradict each other, are missing, or
- * hide a required field. */
-bool        completeness_verdict_is_adverse(enum completeness_verdict r);
+    enum loan_records_completeness_verdict r); /* the stored name, such as "none" */
+/* Finds a completeness verdict by its name. GZ_MALFORMED: no verdict has this name. */
+enum gz_err completeness_verdict_decode(struct bytes                            name,
+                                        enum loan_records_completeness_verdict *out);
+/* Whether the verdict counts against the plaintiff: the loan's records contradict each other, are
+ * missing, or hide a required field. */
+bool        completeness_verdict_harms_plaintiff(enum loan_records_completeness_verdict verdict);
 /* Whether the records have no gaps, so that the claim can be recalculated from all of them. The
- * result is then CHAIN_WHOLE or CHAIN_STALE. */
-bool        completeness_verdict_has_no_gap(enum completeness_verdict r);
+ * result is then CHAIN_COMPLETE or CHAIN_STALE. */
+bool        completeness_verdict_has_no_gap(enum loan_records_completeness_verdict r);
 
-/* A range of consecutive record numbers within one of a loan's record groups (matters). */
+/* A range of consecutive sequence numbers of a loan's records. A loan's records may form several
+ * groups, each numbered separately. */
 struct record_number_range {
-    /* 0: the loan's main record group; else the number, from 1, of a joined group. */
-    size_t   joined;
+    /* The group of the loan's records in which the range lies: 0 for the main group, or the number,
+     * from 1, of a group that was later merged into the loan. */
+    size_t   group_number;
     uint64_t from, to;
 };
-/* A period after the default in which the loan's main record group has no entry, so that omitted
- * records cannot be ruled out (该期间无法排除遗漏). */
+/* A period after the borrower's default in which the loan's main group of records has no record.
+ * The court cannot rule out that records were omitted in it. */
 struct period_without_records {
     struct date from, to;
-    int         days;
+    int         length_days;
 };
-struct record_completeness {
-    enum completeness_verdict     result;
-    /* The proven date of the bank's newest list of last records (tally); year 0: there is none. */
-    struct date                   as_of;
-    size_t                        entries_n;
-    /* The entries that no claim is calculated from, including tallies. */
-    size_t                        others_n;
-    /* The number of listed ranges of record numbers: missing ones for CHAIN_GAP, withheld ones for
-     * CHAIN_WITHHELD. Only the first ranges are listed, but numbers_n counts the records in all. */
-    size_t                        spans_n;
-    struct record_number_range    spans[CHAIN_SPANS_MAX];
-    uint64_t                      numbers_n;
-    /* Periods without records are sought from this day on; year 0: none were sought. */
-    struct date                   default_on;
-    /* The number of periods in which omitted records cannot be ruled out. If there are more than
-     * fit, the last listed period extends over the rest. */
-    size_t                        periods_n;
-    struct period_without_records periods[CHAIN_PERIODS_MAX];
+struct loan_records_completeness {
+    enum loan_records_completeness_verdict verdict;
+    /* The proven date on which the bank last listed the loan's newest records; year 0: never. */
+    struct date                            as_of;
+    size_t                                 entries_n;
+    /* How many of the loan's records play no part in calculating the claim. */
+    size_t                                 non_claim_entries_n;
+    /* The number of ranges of missing (CHAIN_GAP) or undisclosed (CHAIN_WITHHELD) record numbers.
+     * Only the first ranges are kept, but records_in_ranges_n counts all affected records. */
+    size_t                                 ranges_n;
+    struct record_number_range             affected_ranges[CHAIN_SPANS_MAX];
+    uint64_t                               records_in_ranges_n;
+    /* The borrower's date of default. The check looks for periods without records from this day on.
+     * The year is 0 if it did not look for any. */
+    struct date                            default_on;
+    /* The number of listed periods in which the loan has no records, so that some may have been
+     * omitted. If the array is too small, its last period also covers all later ones. */
+    size_t                                 periods_n;
+    struct period_without_records          periods_without_records[CHAIN_PERIODS_MAX];
 };
-/* Records that the loan was already in default on `day`. If that is over eight days before
- * s->default_on, the time between was not examined, and is added as a period in which omitted
- * records cannot be ruled out. */
-void        completeness_add_earlier_default(struct record_completeness *s, struct date day);
+/* Moves the loan's date of default back to `default_on`. The time between the new and the old date
+ * was never checked for records. So if it exceeds eight days, it is added as a period in which
+ * omitted records cannot be ruled out. */
+void        loan_records_apply_earlier_default_date(struct loan_records_completeness *s,
+                                                    struct date                       default_on);
 /* Whether the court has all records, and there is no period in which some may have been omitted. */
-bool        record_completeness_is_proved(const struct record_completeness *s);
-/* Appends the result in Chinese, such as 缺少第28条记录. */
-enum gz_err record_completeness_add_text(const struct record_completeness *s, struct buf *out);
+bool        loan_records_are_proved_complete(const struct loan_records_completeness *completeness);
+/* Appends the completeness verdict as Chinese text, such as 缺少第28条记录 (record 28 is
+ * missing). */
+enum gz_err loan_records_completeness_append_text(const struct loan_records_completeness *s,
+                                                  struct buf                             *out);

@@ -4,7 +4,7 @@
 
 #define M(member) (1U << MEMBER_##member)
 
-const struct event_kind_schema event_shapes[EVENT_UNKNOWN + 1] = {
+const struct loan_event_kind_schema event_shapes[EVENT_UNKNOWN + 1] = {
     [EVENT_IN_FORCE] = {.name = "in_force"},
     [EVENT_ASKED] = {.name = "asked"},
     [EVENT_ENFORCEMENT_NUMBERED] = {.name = "enforcement_numbered"},
@@ -17,7 +17,7 @@ const struct event_kind_schema event_shapes[EVENT_UNKNOWN + 1] = {
 };
 
 #define MEASURE_NAME(constant, code, words) {"measure", code},
-const struct event_choice_json_name event_choices[EVENT_CHOICES] = {
+const struct loan_event_choice_json event_choices[EVENT_CHOICES] = {
     {"", ""},
     {"mode", "joint"},
     {"mode", "general"},
@@ -32,9 +32,9 @@ const struct event_choice_json_name event_choices[EVENT_CHOICES] = {
     {"kind", "other"},
     ENFORCEMENT_MEASURES(MEASURE_NAME)};
 
-enum event_kind event_kind_from_name(struct bytes name)
+enum loan_event_kind loan_event_kind_from_name(struct bytes name)
 {
-    enum event_kind kind = 0;
+    enum loan_event_kind kind = 0;
     while (kind < EVENT_UNKNOWN && !bytes_equal_c_string(name, event_shapes[kind].name)) kind++;
     return kind;
 }
@@ -43,22 +43,22 @@ bool loan_event_is_valid(const struct loan_event *e)
 {
     const unsigned present = (e->until.year != 0 ? M(UNTIL) : 0) | (e->note.n > 0 ? M(NOTE) : 0) |
                              (e->party.n > 0 ? M(PARTY) : 0) | (e->suit.n > 0 ? M(SUIT) : 0) |
-                             (e->thing.n > 0 ? M(THING) : 0) | (e->code.n > 0 ? M(CODE) : 0) |
+                             (e->asset.n > 0 ? M(THING) : 0) | (e->code.n > 0 ? M(CODE) : 0) |
                              (e->parties.all != NULL ? M(PARTIES) : 0) | M(SURE) |
-                             (e->choice >= FROZEN_DEPOSIT ? M(KIND)
-                              : e->choice >= HOW_PAID     ? M(HOW)
-                                                          : 0);
-    const struct event_kind_schema *shape = &event_shapes[e->kind];
-    return e->kind < EVENT_KINDS && (shape->required & ~present) == 0 && e->on.year != 0 &&
-           input_date_is_in_range(e->on) &&
-           (e->until.year == 0 || input_date_is_in_range(e->until)) &&
+                             (e->choice >= FROZEN_DEPOSIT         ? M(KIND)
+                              : e->choice >= ENFORCEMENT_END_PAID ? M(HOW)
+                                                                  : 0);
+    const struct loan_event_kind_schema *shape = &event_shapes[e->kind];
+    return e->kind < EVENT_KINDS && (shape->required_field_mask & ~present) == 0 &&
+           e->on.year != 0 && input_date_is_in_accepted_years(e->on) &&
+           (e->until.year == 0 || input_date_is_in_accepted_years(e->until)) &&
            (e->kind != EVENT_ACCEPTED || e->choice == CHOICE_NONE ||
-            (e->choice >= WAY_ORDINARY && e->choice <= WAY_SMALL)) &&
+            (e->choice >= PROCEDURE_TYPE_ORDINARY && e->choice <= PROCEDURE_TYPE_SMALL_CLAIM)) &&
            e->number >= 0 && e->number <= EVENT_NUMBER_LIMIT &&
-           (shape->may_name_bank || !bytes_equal_c_string(e->party, EVENT_BANK));
+           (shape->party_may_be_bank || !bytes_equal_c_string(e->party, EVENT_BANK));
 }
 
-static bool name_lists_are_equal(struct name_list a, struct name_list b)
+static bool identifier_lists_are_equal(struct identifier_list a, struct identifier_list b)
 {
     if (a.n != b.n) return false;
     for (size_t i = 0; i < a.n; i++)
@@ -71,63 +71,68 @@ bool loan_events_are_equal(const struct loan_event *a, const struct loan_event *
     return a->kind == b->kind && days_since_1970_or_zero(a->on) == days_since_1970_or_zero(b->on) &&
            days_since_1970_or_zero(a->until) == days_since_1970_or_zero(b->until) &&
            bytes_eq(a->note, b->note) && bytes_eq(a->party, b->party) &&
-           bytes_eq(a->suit, b->suit) && bytes_eq(a->thing, b->thing) &&
+           bytes_eq(a->suit, b->suit) && bytes_eq(a->asset, b->asset) &&
            bytes_eq(a->code, b->code) && bytes_eq(a->time, b->time) &&
-           name_lists_are_equal(a->parties, b->parties) &&
-           name_lists_are_equal(a->notes, b->notes) && name_lists_are_equal(a->things, b->things) &&
-           a->choice == b->choice && a->has_number == b->has_number && a->number == b->number &&
-           a->is_sure == b->is_sure && a->is_each == b->is_each && a->is_max == b->is_max;
+           identifier_lists_are_equal(a->parties, b->parties) &&
+           identifier_lists_are_equal(a->notes, b->notes) &&
+           identifier_lists_are_equal(a->assets, b->assets) && a->choice == b->choice &&
+           a->has_number == b->has_number && a->number == b->number &&
+           a->is_delivered == b->is_delivered && a->is_per_instalment == b->is_per_instalment &&
+           a->has_max_amount == b->has_max_amount;
 }
 
-bool name_list_has(struct name_list list, struct bytes name)
+bool identifier_list_contains(struct identifier_list list, struct bytes name)
 {
     POOL_EACH(own, list)
         if (bytes_eq(*own, name)) return true;
     return false;
 }
 
-struct day_text day_text(struct date d)
+struct iso_date_text iso_date_text_of(struct date d)
 {
-    struct day_text t = {""};
+    struct iso_date_text t = {""};
     if (d.year != 0) (void)date_encode(d, t.text);
     return t;
 }
 
-/* --- lists ------------------------------------------------------------------------------------ */
+/* --- building and freeing lists of loan events ------------------------------------------------ */
 
-void event_list_fini(struct event_list *list)
+void loan_event_list_fini(struct loan_event_list *list)
 {
     pool_fini(&list->pool);
-    *list = (struct event_list){0};
+    *list = (struct loan_event_list){0};
 }
 
-static struct bytes copy_name(struct pool *pool, struct bytes name)
+static struct bytes copy_identifier_to_pool(struct memory_pool *pool, struct bytes name)
 {
     const char *copy = pool_copy_string(pool, name);
     return copy[0] == 0 ? (struct bytes){0} : (struct bytes){(const uint8_t *)copy, name.n};
 }
 
-static struct name_list copy_names(struct pool *pool, struct name_list names)
+static struct identifier_list copy_identifier_list_to_pool(struct memory_pool    *pool,
+                                                           struct identifier_list names)
 {
     struct bytes *all = names.all == NULL ? NULL : pool_alloc(pool, (names.n + 1) * sizeof *all);
-    if (all == NULL) return (struct name_list){0};
-    for (size_t i = 0; i < names.n; i++) all[i] = copy_name(pool, names.all[i]);
-    return (struct name_list){all, names.n};
+    if (all == NULL) return (struct identifier_list){0};
+    for (size_t i = 0; i < names.n; i++) all[i] = copy_identifier_to_pool(pool, names.all[i]);
+    return (struct identifier_list){all, names.n};
 }
 
-void event_list_insert(struct event_list *list, size_t at, struct loan_event e)
+void loan_event_list_insert(struct loan_event_list *list, size_t index, struct loan_event e)
 {
-    struct bytes *const     names[] = {&e.note, &e.party, &e.suit, &e.thing, &e.code, &e.time};
-    struct name_list *const lists[] = {&e.parties, &e.notes, &e.things};
-    for (size_t i = 0; i < COUNT_OF(names); i++) *names[i] = copy_name(&list->pool, *names[i]);
-    for (size_t i = 0; i < COUNT_OF(lists); i++) *lists[i] = copy_names(&list->pool, *lists[i]);
+    struct bytes *const names[] = {&e.note, &e.party, &e.suit, &e.asset, &e.code, &e.time};
+    struct identifier_list *const lists[] = {&e.parties, &e.notes, &e.assets};
+    for (size_t i = 0; i < COUNT_OF(names); i++)
+        *names[i] = copy_identifier_to_pool(&list->pool, *names[i]);
+    for (size_t i = 0; i < COUNT_OF(lists); i++)
+        *lists[i] = copy_identifier_list_to_pool(&list->pool, *lists[i]);
     POOL_APPEND(&list->pool, *list, &e);
-    if (at + 1 >= list->n) return;
-    memmove(&list->all[at + 1], &list->all[at], (list->n - 1 - at) * sizeof e);
-    list->all[at] = e;
+    if (index + 1 >= list->n) return;
+    memmove(&list->all[index + 1], &list->all[index], (list->n - 1 - index) * sizeof e);
+    list->all[index] = e;
 }
 
-void event_list_add(struct event_list *list, struct loan_event e)
+void loan_event_list_add(struct loan_event_list *list, struct loan_event e)
 {
-    event_list_insert(list, list->n, e);
+    loan_event_list_insert(list, list->n, e);
 }

@@ -1,78 +1,83 @@
 /* One event in the history of a loan or of its suits, and lists of events. Pure. */
 #pragma once
 #include "base/date.h"
-#include "litigation/event_kind.h"
+#include "litigation/loan_event_kinds.h"
 #include "litigation/memory_pool.h"
 
 #define EVENT_BANK "bank" /* the bank as the party of an event */
 
-enum { EVENT_NUMBER_LIMIT = 1200 }; /* the bound on an event's number of days or months */
+enum { EVENT_NUMBER_LIMIT = 1200 }; /* the most days or months that a loan event may state */
 
-struct name_list {
-    /* NULL: the event has no such list; for loan notes and assets that means all. */
+struct identifier_list {
+    /* The identifiers, or NULL if the loan event has no such list. An event without a list of loan
+     * notes or assets applies to all of them. */
     struct bytes *all;
     size_t        n;
 };
 /* One event in the history of a loan or its suits. Absent fields are zero, and an absent date has
  * the year 0. */
 struct loan_event {
-    enum event_kind  kind;
-    struct date      on, until;
-    /* The identifiers of the loan note, party, suit and asset (`thing`) that the event concerns. */
-    struct bytes     note, party, suit, thing;
-    /* `code` identifies a waived deadline, or is an enforcement's case number. `time` is a
-     * hearing's start, such as "09:00". */
-    struct bytes     code, time;
-    struct name_list parties; /* the defendants, or the guarantors who agreed to an extension */
-    struct name_list notes, things;
-    enum loan_event_option choice;
+    enum loan_event_kind kind;
+    struct date          on, until;
+    /* The identifiers of the loan note, party, suit and asset that the event concerns. */
+    struct bytes         note, party, suit, asset;
+    /* `code` names the deadline that was waived, or holds the case number of an enforcement. `time`
+     * is the start of a hearing, such as "09:00". */
+    struct bytes         code, time;
+    struct identifier_list
+        parties; /* the defendants, or the guarantors who agreed to an extension */
+    struct identifier_list       notes, assets;
+    enum loan_event_choice_value choice;
     int         number; /* a guarantee's length in months, or the days allowed for payment */
     bool        has_number;
-    bool        is_sure; /* a demand for payment is known to have arrived */
-    /* is_each: the guarantee period runs per instalment. is_max: the guarantee has a maximum
-     * amount. */
-    bool        is_each, is_max;
-    /* The evidence number, if staff entered the event; else NULL. Not encoded or compared. */
+    bool        is_delivered; /* a demand for payment is known to have arrived */
+    /* is_per_instalment: the guarantee period runs per instalment. has_max_amount: the guarantee
+     * has a maximum amount. */
+    bool        is_per_instalment, has_max_amount;
+    /* If staff entered the event by hand, the evidence number under which their entry was recorded;
+     * otherwise NULL. It is ignored when events are encoded or compared. */
     const char *record;
-    /* The event was inferred from a service in the docket that names no party. Not encoded or
-     * compared. */
+    /* The event's party was inferred, because the docket records a service without naming the
+     * party. This flag is ignored when events are encoded or compared. */
     bool        is_assumed;
 };
 
-extern const struct event_kind_schema {
+extern const struct loan_event_kind_schema {
     const char *name;
-    unsigned    required, optional; /* bits of enum loan_event_field */
-    bool        may_name_bank;
+    unsigned    required_field_mask,
+        optional_field_mask; /* the event's JSON fields, as bits of loan_event_json_field */
+    bool party_may_be_bank;
 } event_shapes[EVENT_UNKNOWN + 1];
-extern const struct event_choice_json_name {
-    /* A JSON field and its value, such as "way" and "small"; both are "" for CHOICE_NONE. */
-    const char *member, *name;
+extern const struct loan_event_choice_json {
+    /* The JSON field and value that encode one multiple-choice value of a loan event, such as "way"
+     * and "small" for the small-claims procedure. Both are "" for CHOICE_NONE. */
+    const char *json_field, *json_value;
 } event_choices[EVENT_CHOICES];
-enum event_kind event_kind_from_name(struct bytes name);
+enum loan_event_kind loan_event_kind_from_name(struct bytes name);
 
 /* Whether the deadline rules can use the event: it has the fields that its kind requires, and its
  * dates and number are within bounds. */
 bool loan_event_is_valid(const struct loan_event *e);
 bool loan_events_are_equal(const struct loan_event *a, const struct loan_event *b);
-bool name_list_has(struct name_list list, struct bytes name);
+bool identifier_list_contains(struct identifier_list list, struct bytes name);
 
 /* Days since 1970; 0 for an absent date. */
 static inline int32_t days_since_1970_or_zero(struct date d)
 {
     return d.year == 0 ? 0 : (int32_t)date_to_days(d);
 }
-/* Formats a date as "2026-01-05", or as "" if it is absent. */
-struct day_text {
+/* Holds a date as text, such as "2026-01-05", or "" if the date is absent. */
+struct iso_date_text {
     char text[DATE_TEXT_SIZE];
-} day_text(struct date d);
+} iso_date_text_of(struct date d);
 
-/* Whether the event's kind is in the bit mask `kinds`. Like loan_event_has_choice, loan_event_date
- * and loan_event_day_number, this accepts NULL for an event that has not happened. */
-static inline bool loan_event_kind_is_in(const struct loan_event *e, uint64_t kinds)
+/* Whether the event's kind is in the bit mask. False if `e` is NULL. */
+static inline bool loan_event_kind_is_in(const struct loan_event *e, uint64_t kind_mask)
 {
-    return e != NULL && (kinds >> e->kind & 1) != 0;
+    return e != NULL && (kind_mask >> e->kind & 1) != 0;
 }
-static inline bool loan_event_has_choice(const struct loan_event *e, enum loan_event_option choice)
+static inline bool loan_event_has_choice_value(const struct loan_event     *e,
+                                               enum loan_event_choice_value choice)
 {
     return e != NULL && e->choice == choice;
 }
@@ -80,7 +85,7 @@ static inline struct date loan_event_date(const struct loan_event *e)
 {
     return e == NULL ? (struct date){0} : e->on;
 }
-static inline int32_t loan_event_day_number(const struct loan_event *e)
+static inline int32_t loan_event_days_since_1970(const struct loan_event *e)
 {
     return days_since_1970_or_zero(loan_event_date(e));
 }
@@ -89,21 +94,22 @@ static inline bool bytes_equal_c_string(struct bytes name, const char *text)
 {
     return bytes_eq(name, bytes_str(text));
 }
-/* Returns a name as a C string, or "" if it is absent. The name must be from an event_list, whose
- * names end with NUL. */
-static inline const char *event_name_as_c_string(struct bytes name)
+/* Returns a text field of a loan event as a C string, or "" if it is absent. The event must be in a
+ * loan_event_list, which stores its texts with a final NUL. */
+static inline const char *loan_event_text_as_c_string(struct bytes text)
 {
-    return name.n == 0 ? "" : (const char *)name.p;
+    return text.n == 0 ? "" : (const char *)text.p;
 }
 
 /* Events in recording order, which breaks ties within a day. {0} is an empty list. */
-struct event_list {
+struct loan_event_list {
     struct loan_event *all;
     size_t             n;
-    struct pool
-        pool; /* owns the events and their names; call pool_check_allocations after adding */
+    struct memory_pool
+        pool; /* holds the events and their texts; check it for failed allocations after adding */
 };
-void event_list_fini(struct event_list *list); /* Use with DEFER. */
-/* event_list_insert and event_list_add copy the event and its names into the list's pool. */
-void event_list_insert(struct event_list *list, size_t at, struct loan_event e);
-void event_list_add(struct event_list *list, struct loan_event e);
+void loan_event_list_fini(struct loan_event_list *list); /* Frees the events and their texts. */
+/* Inserts a copy of the event at index `index`. Like loan_event_list_add, it copies the event's
+ * texts into the list's pool. */
+void loan_event_list_insert(struct loan_event_list *list, size_t index, struct loan_event e);
+void loan_event_list_add(struct loan_event_list *list, struct loan_event e);

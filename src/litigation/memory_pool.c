@@ -8,25 +8,25 @@ enum { BLOCK_BYTES = 1024, FIRST_ITEMS = 2 };
 
 struct pool_block {
     struct pool_block *older;
-    struct arena       arena; /* its memory directly follows this struct */
+    struct arena       arena; /* allocates from the bytes that directly follow this struct */
 };
 
-void pool_fini(struct pool *p)
+void pool_fini(struct memory_pool *p)
 {
     for (struct pool_block *b = p->newest, *older; b != NULL; b = older) {
         older = b->older;
         explicit_bzero(b->arena.p, b->arena.n);
         free(b);
     }
-    *p = (struct pool){0};
+    *p = (struct memory_pool){0};
 }
 
-enum gz_err pool_check_allocations(const struct pool *p)
+enum gz_err pool_check_allocations(const struct memory_pool *p)
 {
     return p->has_failed ? GZ_MEMORY : GZ_OK;
 }
 
-void *pool_alloc(struct pool *p, size_t size)
+void *pool_alloc(struct memory_pool *p, size_t size)
 {
     void *room = p->newest == NULL ? NULL : arena_alloc(&p->newest->arena, size);
     if (room != NULL) return room;
@@ -38,19 +38,20 @@ void *pool_alloc(struct pool *p, size_t size)
     return arena_alloc(&b->arena, size);
 }
 
-const char *pool_copy_string(struct pool *p, struct bytes text)
+const char *pool_copy_string(struct memory_pool *p, struct bytes text)
 {
     char *copy = text.n == 0 ? NULL : pool_alloc(p, text.n + 1);
     return copy == NULL ? "" : memcpy(copy, text.p, text.n);
 }
 
 /* A list's capacity is always the next power of two, so it need not be stored. */
-void *pool_list_append(struct pool *p, void *all, size_t *n, const void *item, size_t size)
+void *pool_list_append(struct memory_pool *p, void *items, size_t *n, const void *item,
+                       size_t item_size)
 {
     const bool is_full = *n == 0 || (*n >= FIRST_ITEMS && (*n & (*n - 1)) == 0);
-    uint8_t   *room = is_full ? pool_alloc(p, (*n == 0 ? FIRST_ITEMS : 2 * *n) * size) : all;
-    if (room == NULL) return all;
-    if (is_full && *n > 0) memcpy(room, all, *n * size);
-    memcpy(room + (*n)++ * size, item, size);
+    uint8_t   *room = is_full ? pool_alloc(p, (*n == 0 ? FIRST_ITEMS : 2 * *n) * item_size) : items;
+    if (room == NULL) return items;
+    if (is_full && *n > 0) memcpy(room, items, *n * item_size);
+    memcpy(room + (*n)++ * item_size, item, item_size);
     return room;
 }

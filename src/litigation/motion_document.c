@@ -1,6 +1,6 @@
 #include "litigation/motion_document.h"
 
-#include "litigation/document_from_template.h"
+#include "litigation/court_document_generator.h"
 
 #define FACT_OF(struct_, type_, name_, ...)                                                        \
     {                                                                                              \
@@ -58,22 +58,23 @@ const struct suit_field_schema motion_fact_list[MOTION_FACTS_N] = {
     ASKED(LIST, dropped, .group = &party_group),
 };
 
-enum gz_err motion_document_make(const char *form, const struct suit_facts *s,
-                                 const struct motion_template_values *facts, struct arena *arena,
+enum gz_err motion_document_make(const char *template_name, const struct suit_facts *s,
+                                 const struct motion_template_values *values, struct arena *arena,
                                  struct paper *out)
 {
     static const struct suit_object_schema group = {
-        .size = sizeof *facts, .facts = motion_fact_list, .facts_n = MOTION_FACTS_N};
+        .size = sizeof *values, .facts = motion_fact_list, .facts_n = MOTION_FACTS_N};
     const struct template_scope suit = {NULL, &suit_group, (const uint8_t *)s, 0};
-    const struct template_scope asked = {&suit, &group, (const uint8_t *)facts, 0};
-    struct document_template    words = {0};
+    const struct template_scope asked = {&suit, &group, (const uint8_t *)values, 0};
+    struct document_template    tmpl = {0};
     struct template_error       fault = {0};
     struct paper                paper = {.kind = PAPER_LETTER};
-    TRY(document_template_parse(built_in_template_text("forms/texts"), arena, &words, &fault));
-    TRY(document_template_parse(built_in_template_text("forms/motion-texts"), arena, &words,
+    TRY(document_template_parse(built_in_template_text("forms/texts"), arena, &tmpl, &fault));
+    TRY(document_template_parse(built_in_template_text("forms/motion-texts"), arena, &tmpl,
                                 &fault));
-    TRY(document_template_parse(built_in_template_text(form), arena, &words, &fault));
-    TRY(document_make_from_values(&words, &asked, (struct suit_array){0}, arena, &paper, &fault));
+    TRY(document_template_parse(built_in_template_text(template_name), arena, &tmpl, &fault));
+    TRY(document_make_from_values(&tmpl, &asked, (struct suit_struct_array){0}, arena, &paper,
+                                  &fault));
     *out = paper;
     return GZ_OK;
 }

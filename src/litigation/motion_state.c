@@ -12,9 +12,9 @@ static const struct {
 #define TO_GO       (FROM(APPROVED) | FROM(UNTAKEN))
 #define UNSENT      (FROM(DRAFT) | FROM(REVIEW) | FROM(RETURNED) | TO_GO)
 
-/* The states in which each action is allowed. While a motion is being sent, its filing decides
- * whether it can be dropped. It may also go to the court's counter then, in case the platform is
- * unreachable on the day of the deadline. */
+/* The states in which each action on a motion is allowed. While a motion is being sent, the
+ * filing's state machine decides whether it can still be dropped. Staff may then also hand it in at
+ * the court's counter, in case the online platform is unreachable on the day of the deadline. */
 static const unsigned allowed_from[] = {
     [MOTION_ACTION_DRAFT] = UNSENT,
     [MOTION_ACTION_SUBMIT] = FROM(DRAFT),
@@ -22,7 +22,7 @@ static const unsigned allowed_from[] = {
     [MOTION_ACTION_RETURN] = FROM(REVIEW) | FROM(APPROVED),
     [MOTION_ACTION_SEAL] = TO_GO,
     [MOTION_ACTION_FILE] = TO_GO,
-    [MOTION_ACTION_COUNTER] = TO_GO | FROM(SENDING),
+    [MOTION_ACTION_FILE_IN_PERSON] = TO_GO | FROM(SENDING),
     [MOTION_ACTION_DROP] = UNSENT | FROM(SENDING),
 };
 
@@ -36,22 +36,24 @@ const char *motion_state_label(enum motion_state s)
     return states[s].label;
 }
 
-bool motion_state_allows(enum motion_state s, enum motion_action act)
+bool motion_state_allows_action(enum motion_state s, enum motion_action act)
 {
     return (allowed_from[act] >> s & 1) != 0;
 }
 
-/* The court's status overrides the stored state, because a restored database may have only the
- * draft. */
-enum motion_state motion_state_of(enum motion_state stored, enum filing_state filing,
-                                  struct bytes court)
+/* Derives a motion's state from the status of its filing at the court, if it has one. The stored
+ * state may be outdated, because a database restored from backup may hold only the draft. */
+enum motion_state motion_derive_current_state(enum motion_state stored, enum filing_state filing,
+                                              struct bytes court_state_name)
 {
     if (filing == FILING_HELD && stored == MOTION_SENDING) return MOTION_UNTAKEN;
     if (filing != FILING_FILED) return stored;
-    if (bytes_eq(court, BYTES_LIT("refused")) || bytes_eq(court, BYTES_LIT("returned")))
+    if (bytes_eq(court_state_name, BYTES_LIT("refused")) ||
+        bytes_eq(court_state_name, BYTES_LIT("returned")))
         return MOTION_REFUSED;
-    if (bytes_eq(court, BYTES_LIT("withdrawn"))) return MOTION_REPLACED;
-    return bytes_eq(court, BYTES_LIT("accepted")) || bytes_eq(court, BYTES_LIT("concluded"))
+    if (bytes_eq(court_state_name, BYTES_LIT("withdrawn"))) return MOTION_REPLACED;
+    return bytes_eq(court_state_name, BYTES_LIT("accepted")) ||
+                   bytes_eq(court_state_name, BYTES_LIT("concluded"))
                ? MOTION_ACCEPTED
                : MOTION_RECEIVED;
 }

@@ -4,8 +4,9 @@
 #include "base/err.h"
 #include "litigation/filing_state_machine.h"
 
-/* The numbers are stored, so only append. The states from UNTAKEN on are never stored, but derived
- * from the motion's filing. */
+/* The states of a motion. Columns: number, constant, API name, Chinese label. The numbers are
+ * stored, so only append rows. The states from UNTAKEN (rejected on delivery) onwards are not
+ * stored, but derived from the status of the motion's filing at the court. */
 #define MOTION_STATES(X)                                                                           \
     X(1, DRAFT, "draft", "草稿")                                                                   \
     X(2, REVIEW, "review", "待复核")                                                               \
@@ -33,17 +34,17 @@ enum motion_action {
     MOTION_ACTION_RETURN,
     MOTION_ACTION_SEAL,
     MOTION_ACTION_FILE,
-    MOTION_ACTION_COUNTER,
+    MOTION_ACTION_FILE_IN_PERSON,
     MOTION_ACTION_DROP,
 };
 
 const char       *motion_state_name(enum motion_state s);
 const char       *motion_state_label(enum motion_state s);
-bool              motion_state_allows(enum motion_state s, enum motion_action act);
-/* Returns the motion's current state. `filing` is 0 if it has no filing. `court` is the state name
- * in the court's latest status for that filing. */
-enum motion_state motion_state_of(enum motion_state stored, enum filing_state filing,
-                                  struct bytes court);
+bool              motion_state_allows_action(enum motion_state s, enum motion_action act);
+/* Returns the motion's current state. `filing` is 0 if it has no filing. `court_filing_state_name`
+ * is the state name in the court's latest status for that filing. */
+enum motion_state motion_derive_current_state(enum motion_state stored, enum filing_state filing,
+                                              struct bytes court_state_name);
 
 /* Whether the bank still has the motion: it is neither abandoned nor with the court. */
 static inline bool motion_state_is_unfiled(enum motion_state s)

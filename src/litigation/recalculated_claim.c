@@ -1,16 +1,16 @@
 #include "litigation/recalculated_claim.h"
 
-#include "litigation/claim_account.h"
+#include "litigation/claim_interest_account.h"
 #include "litigation/claim_input_json.h"
-#include "litigation/json_calculation.h"
+#include "litigation/json_calculation_runner.h"
 
 struct claim_recalculation_state {
     const struct claimed_sums           *claimed;
     const struct judge_findings_of_fact *facts;
     struct recalculated_claim           *out;
     struct claim_input                   in;
-    /* The first day without interest: claim_cutoff in the complaint's calculation, and found_cutoff
-     * in the calculation with the judge's findings. */
+    /* The first day for which no interest is calculated: claim_cutoff as in the complaint, and
+     * found_cutoff after applying the judge's findings. */
     struct date                          claim_cutoff, found_cutoff;
     bool has_later_term; /* some principal falls due later than claimed */
 };
@@ -25,12 +25,12 @@ bool recalculated_claim_is_reduced(const struct recalculated_claim *f)
     return f->total_as_of_claim < f->claimed.total || f->repaid_later > 0;
 }
 
-fen claim_split_total(struct claim_payment_split s)
+fen claim_payment_split_total(struct claim_payment_split s)
 {
     return s.principal + s.interest + s.penalty + s.compound + s.costs;
 }
 
-struct claim_payment_split claim_result_breakdown(const struct claim_result *r)
+struct claim_payment_split claim_result_amounts_by_component(const struct claim_result *r)
 {
     return (struct claim_payment_split){r->costs, r->interest, r->penalty, r->compound,
                                         r->principal};
@@ -49,7 +49,7 @@ static fen min_fen_amount(fen a, fen b)
     return a < b ? a : b;
 }
 
-static bool is_before(struct date a, struct date b)
+static bool date_is_before(struct date a, struct date b)
 {
     return date_to_days(a) < date_to_days(b);
 }
@@ -57,7 +57,7 @@ static bool is_before(struct date a, struct date b)
 /* Returns the later of two dates. An absent date (the year 0) is ignored. */
 static struct date later_date(struct date a, struct date b)
 {
-    return b.year != 0 && (a.year == 0 || is_before(a, b)) ? b : a;
+    return b.year != 0 && (a.year == 0 || date_is_before(a, b)) ? b : a;
 }
 
 static struct date add_days(struct date day, int days)
@@ -65,10 +65,10 @@ static struct date add_days(struct date day, int days)
     return date_of_days(date_to_days(day) + days);
 }
 
-/* --- the question with the facts -------------------------------------------------------------- */
+/* --- applying the judge's findings of fact to the input of the claim calculation -------------- */
 
 static void apply_judge_rates_to_note(const struct claim_recalculation_state *r,
-                                      struct claim_note                      *note)
+                                      struct claim_loan_note                 *note)
 {
     if (r->facts->has_rate) {
         note->annual_rate_ppm = r->facts->rate_ppm;
@@ -83,36 +83,38 @@ static void apply_judge_rates_to_note(const struct claim_recalculation_state *r,
         note->penalty_rate_ppm == CLAIM_RATE_NONE && note->penalty_surcharge_ppm == CLAIM_RATE_NONE;
 }
 
-static void apply_acceleration_ruling(struct claim_recalculation_state *r, struct claim_note *note)
+static void apply_acceleration_ruling(struct claim_recalculation_state *r,
+                                      struct claim_loan_note           *note)
 {
     const struct date claimed = note->accelerated_on;
     const bool        is_moved = r->facts->acceleration == ACCELERATION_MOVED;
     struct date       due = r->facts->due_on;
-    r->out->has_open_term |= claimed.year != 0 || is_before(r->claim_cutoff, note->maturity);
+    r->out->has_open_term |= claimed.year != 0 || date_is_before(r->claim_cutoff, note->maturity);
     if (r->facts->acceleration == ACCELERATION_AS_CLAIMED) return;
     if (is_moved) due = later_date(due, claimed.year != 0 ? claimed : r->claim_cutoff);
-    if (due.year != 0 && is_before(note->maturity, due)) due = note->maturity;
-    note->accelerated_on = is_moved && is_before(due, note->maturity) ? due : (struct date){0};
-    r->has_later_term |= claimed.year != 0 && (!is_moved || is_before(claimed, due));
+    if (due.year != 0 && date_is_before(note->maturity, due)) due = note->maturity;
+    note->accelerated_on = is_moved && date_is_before(due, note->maturity) ? due : (struct date){0};
+    r->has_later_term |= claimed.year != 0 && (!is_moved || date_is_before(claimed, due));
     r->found_cutoff = later_date(r->found_cutoff, due);
 }
 
-static enum gz_err apply_findings_to_loan_notes(struct claim_recalculation_state *r,
-                                                struct arena                     *arena)
+static enum gz_err apply_judge_findings_to_loan_notes(struct claim_recalculation_state *r,
+                                                      struct arena                     *arena)
 {
     struct recalculated_claim *out = r->out;
-    struct claim_note         *notes = arena_array(arena, r->in.notes_n, sizeof *notes);
+    struct claim_loan_note    *notes = arena_array(arena, r->in.notes_n, sizeof *notes);
     if (notes == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < r->in.notes_n; i++) {
-        struct claim_note *note = &notes[i];
+        struct claim_loan_note *note = &notes[i];
         *note = r->in.notes[i];
         note->cutoff = (struct date){0};
         apply_judge_rates_to_note(r, note);
         apply_acceleration_ruling(r, note);
         const struct date due =
             note->accelerated_on.year != 0 ? note->accelerated_on : note->maturity;
-        if (i == 0 || is_before(due, out->all_due_on)) out->all_due_on = due;
-        if (i == 0 || is_before(note->interest_from, out->first)) out->first = note->interest_from;
+        if (i == 0 || date_is_before(due, out->all_due_on)) out->all_due_on = due;
+        if (i == 0 || date_is_before(note->interest_from, out->first_unpaid_day))
+            out->first_unpaid_day = note->interest_from;
         out->accelerated_on = later_date(out->accelerated_on, note->accelerated_on);
     }
     r->in.notes = notes;
@@ -120,14 +122,16 @@ static enum gz_err apply_findings_to_loan_notes(struct claim_recalculation_state
     return GZ_OK;
 }
 
-static enum gz_err apply_findings_to_costs(struct claim_recalculation_state *r, struct arena *arena)
+static enum gz_err apply_judge_findings_to_costs(struct claim_recalculation_state *r,
+                                                 struct arena                     *arena)
 {
-    struct claim_cost *cost = arena_alloc(arena, sizeof *cost);
+    struct claim_recovery_cost *cost = arena_alloc(arena, sizeof *cost);
     if (cost == NULL) return GZ_MEMORY;
-    *cost = r->in.costs_n > 0
-                ? r->in.costs[0]
-                : (struct claim_cost){.amount = money_of_fen((int64_t)r->claimed->parts.costs),
-                                      .date = r->claim_cutoff};
+    *cost =
+        r->in.costs_n > 0
+            ? r->in.costs[0]
+            : (struct claim_recovery_cost){.amount = money_of_fen((int64_t)r->claimed->parts.costs),
+                                           .date = r->claim_cutoff};
     cost->name = BYTES_LIT("实现债权的费用");
     if (r->facts->has_costs) cost->amount = r->facts->costs;
     r->in.costs = cost;
@@ -135,43 +139,43 @@ static enum gz_err apply_findings_to_costs(struct claim_recalculation_state *r, 
     return GZ_OK;
 }
 
-static void account_for_repayment_dates(struct claim_recalculation_state *r)
+static void extend_cutoff_for_found_repayments(struct claim_recalculation_state *r)
 {
     for (size_t i = 0; i < r->facts->repayments_n; i++) {
         const struct claim_payment paid = r->facts->repayments[i];
-        if (is_before(paid.date, r->out->first)) r->out->obstacle = FOUND_EARLIER_REPAYMENT;
-        if (is_before(paid.date, r->claim_cutoff)) continue;
+        if (date_is_before(paid.date, r->out->first_unpaid_day))
+            r->out->obstacle = OBSTACLE_EARLIER_REPAYMENT;
+        if (date_is_before(paid.date, r->claim_cutoff)) continue;
         r->out->repaid_later += money_fen(paid.amount);
         r->found_cutoff = later_date(r->found_cutoff, add_days(paid.date, 1));
     }
 }
 
-/* --- the sums --------------------------------------------------------------------------------- */
+/* --- calculating the amount that the court awards to the plaintiff ---------------------------- */
 
-static enum gz_err calculate_claim_before_cutoff(const struct claim_recalculation_state *r,
-                                                 struct date                             cutoff,
-                                                 struct json_input_errors               *refusals,
-                                                 struct claim_result                    *out)
+static enum gz_err calculate_debt_up_to_cutoff(const struct claim_recalculation_state *r,
+                                               struct date cutoff, struct json_input_errors *errors,
+                                               struct claim_result *out)
 {
-    struct claim_input   *in = arena_alloc(refusals->arena, sizeof *in);
+    struct claim_input   *in = arena_alloc(errors->arena, sizeof *in);
     struct claim_payment *all =
-        arena_array(refusals->arena, r->in.payments_n + r->facts->repayments_n + 1, sizeof *all);
+        arena_array(errors->arena, r->in.payments_n + r->facts->repayments_n + 1, sizeof *all);
     if (in == NULL || all == NULL) return GZ_MEMORY;
     *in = r->in;
     for (size_t i = 0; i < in->payments_n; i++) all[i] = in->payments[i];
     for (size_t i = 0; i < r->facts->repayments_n; i++)
-        if (is_before(r->facts->repayments[i].date, cutoff))
+        if (date_is_before(r->facts->repayments[i].date, cutoff))
             all[in->payments_n++] = r->facts->repayments[i];
     in->payments = all;
     in->cutoff = cutoff;
-    return claim_calculate(in, refusals, out);
+    return claim_calculate(in, errors, out);
 }
 
 static struct claim_payment_split sum_amounts_not_yet_due(const struct claim_result *sum)
 {
     struct claim_payment_split out = {0};
     for (size_t i = 0; i < sum->notes_n; i++) {
-        out.principal += sum->notes[i].principal - sum->notes[i].overdue;
+        out.principal += sum->notes[i].principal - sum->notes[i].overdue_principal;
         out.interest += claim_account_interest_not_due(&sum->accounts[i]);
     }
     return out;
@@ -185,7 +189,7 @@ static struct claim_payment_split cap_amounts_at_claimed(const struct claim_reca
     const struct claim_payment_split limit = r->claimed->parts;
     struct claim_payment_split out = {.principal = min_fen_amount(due.principal, limit.principal),
                                       .costs = min_fen_amount(due.costs, limit.costs)};
-    if (r->claimed->is_interest_lumped) {
+    if (r->claimed->interest_includes_penalties) {
         out.interest = min_fen_amount(due.interest, limit.interest);
         out.penalty = min_fen_amount(due.penalty, limit.interest - out.interest);
         out.compound = min_fen_amount(due.compound, limit.interest - out.interest - out.penalty);
@@ -199,79 +203,82 @@ static struct claim_payment_split cap_amounts_at_claimed(const struct claim_reca
     return out;
 }
 
-static void set_award_at_claim_cutoff(struct recalculated_claim *out,
-                                      struct claim_payment_split awarded)
+static void set_award_total_as_of_complaint(struct recalculated_claim *out,
+                                            struct claim_payment_split awarded)
 {
     const struct claim_payment_split limit = out->claimed.parts;
-    out->total_as_of_claim = claim_split_total(awarded);
-    if (out->claimed.is_interest_lumped) return;
+    out->total_as_of_claim = claim_payment_split_total(awarded);
+    if (out->claimed.interest_includes_penalties) return;
     out->converted_penalty = awarded.interest - min_fen_amount(awarded.interest, limit.interest) +
                              awarded.compound - min_fen_amount(awarded.compound, limit.compound);
 }
 
-static enum gz_err calculate_to_claim_cutoff(const struct claim_recalculation_state *r,
-                                             struct json_input_errors               *refusals)
+static enum gz_err calculate_award_as_of_complaint(const struct claim_recalculation_state *r,
+                                                   struct json_input_errors               *errors)
 {
     struct recalculated_claim *out = r->out;
-    TRY(calculate_claim_before_cutoff(r, r->claim_cutoff, refusals, &out->calculated));
+    TRY(calculate_debt_up_to_cutoff(r, r->claim_cutoff, errors, &out->calculated));
     out->not_due = sum_amounts_not_yet_due(&out->calculated);
     const struct claim_payment_split due =
-        subtract_claim_amounts(claim_result_breakdown(&out->calculated), out->not_due);
-    out->parts = cap_amounts_at_claimed(r, due);
-    out->excess = subtract_claim_amounts(due, out->parts);
-    out->total = claim_split_total(out->parts);
-    set_award_at_claim_cutoff(out, out->parts);
+        subtract_claim_amounts(claim_result_amounts_by_component(&out->calculated), out->not_due);
+    out->awarded = cap_amounts_at_claimed(r, due);
+    out->excess = subtract_claim_amounts(due, out->awarded);
+    out->total = claim_payment_split_total(out->awarded);
+    set_award_total_as_of_complaint(out, out->awarded);
     return GZ_OK;
 }
 
-/* Extends the calculation beyond the complaint's last day of interest. The complaint has amounts
- * only for that day, so the award is compared with the claim on that day, including principal that
- * falls due later. An excess of one fen per repayment is tolerated as rounding. */
-static enum gz_err calculate_past_claim_cutoff(const struct claim_recalculation_state *r,
-                                               struct json_input_errors               *refusals)
+/* Recalculates the award when the judge's findings extend interest beyond the complaint's
+ * calculation date. The complaint states amounts only as of that date. So the check that the award
+ * stays within the claim uses the debt on that date, plus any principal that falls due later. It
+ * tolerates a rounding excess of one fen per repayment. */
+static enum gz_err calculate_award_with_later_interest(const struct claim_recalculation_state *r,
+                                                       struct json_input_errors *errors)
 {
     struct recalculated_claim *out = r->out;
     struct claim_result        later;
-    TRY(calculate_claim_before_cutoff(r, r->found_cutoff, refusals, &later));
+    TRY(calculate_debt_up_to_cutoff(r, r->found_cutoff, errors, &later));
     const struct claim_payment_split not_due = sum_amounts_not_yet_due(&later);
     const struct claim_payment_split not_awarded = {
         .principal = not_due.principal,
         .interest = not_due.principal == 0 ? 0 : out->not_due.interest};
     const struct claim_payment_split due =
-        subtract_claim_amounts(claim_result_breakdown(&out->calculated), not_awarded);
+        subtract_claim_amounts(claim_result_amounts_by_component(&out->calculated), not_awarded);
     const struct claim_payment_split awarded = cap_amounts_at_claimed(r, due);
-    if (!r->claimed->is_until_paid) out->obstacle = FOUND_NOT_UNTIL_PAID;
-    else if (claim_split_total(due) - claim_split_total(awarded) > (fen)r->facts->repayments_n)
-        out->obstacle = FOUND_CAPPED;
-    if (out->obstacle != FOUND_NO_OBSTACLE) return GZ_OK;
+    if (!r->claimed->claims_interest_until_paid) out->obstacle = OBSTACLE_NO_LATER_INTEREST;
+    else if (claim_payment_split_total(due) - claim_payment_split_total(awarded) >
+             (fen)r->facts->repayments_n)
+        out->obstacle = OBSTACLE_EXCEEDS_CLAIM;
+    if (out->obstacle != OBSTACLE_NONE) return GZ_OK;
     out->counted_until = add_days(r->found_cutoff, -1);
     out->calculated = later;
     out->not_due = not_due;
     out->excess = (struct claim_payment_split){0};
-    out->parts = subtract_claim_amounts(claim_result_breakdown(&later), not_due);
-    out->total = claim_split_total(out->parts);
-    set_award_at_claim_cutoff(out, awarded);
+    out->awarded = subtract_claim_amounts(claim_result_amounts_by_component(&later), not_due);
+    out->total = claim_payment_split_total(out->awarded);
+    set_award_total_as_of_complaint(out, awarded);
     return GZ_OK;
 }
 
-static enum gz_err recalculate_claim_from_json(struct bytes              question,
-                                               struct json_input_errors *refusals, void *ctx)
+static enum gz_err recalculate_claim_from_json(struct bytes              claim_json,
+                                               struct json_input_errors *errors, void *ctx)
 {
     struct claim_recalculation_state r = *(const struct claim_recalculation_state *)ctx;
     *r.out = (struct recalculated_claim){.facts = *r.facts, .claimed = *r.claimed};
-    TRY(claim_input_decode(question, refusals, &r.in));
+    TRY(claim_input_decode(claim_json, errors, &r.in));
     r.claim_cutoff = r.found_cutoff = claim_cutoff_date(&r.in, r.in.notes);
     r.out->claimed_until = r.out->counted_until = add_days(r.claim_cutoff, -1);
-    TRY(apply_findings_to_loan_notes(&r, refusals->arena));
-    TRY(apply_findings_to_costs(&r, refusals->arena));
-    account_for_repayment_dates(&r);
-    if (r.out->obstacle != FOUND_NO_OBSTACLE) return GZ_OK;
-    TRY(calculate_to_claim_cutoff(&r, refusals));
-    return is_before(r.claim_cutoff, r.found_cutoff) ? calculate_past_claim_cutoff(&r, refusals)
-                                                     : GZ_OK;
+    TRY(apply_judge_findings_to_loan_notes(&r, errors->arena));
+    TRY(apply_judge_findings_to_costs(&r, errors->arena));
+    extend_cutoff_for_found_repayments(&r);
+    if (r.out->obstacle != OBSTACLE_NONE) return GZ_OK;
+    TRY(calculate_award_as_of_complaint(&r, errors));
+    return date_is_before(r.claim_cutoff, r.found_cutoff)
+               ? calculate_award_with_later_interest(&r, errors)
+               : GZ_OK;
 }
 
-enum gz_err claim_recalculate_with_findings(struct bytes                         question,
+enum gz_err claim_recalculate_with_findings(struct bytes                         claim_json,
                                             const struct claimed_sums           *claimed,
                                             const struct judge_findings_of_fact *facts,
                                             struct recalculated_claim           *out)
@@ -280,7 +287,8 @@ enum gz_err claim_recalculate_with_findings(struct bytes                        
     struct json_input_errors         refusals;
     struct recalculated_claim        found;
     struct claim_recalculation_state r = {.claimed = claimed, .facts = facts, .out = &found};
-    TRY(json_calculation_run(recalculate_claim_from_json, question, &memory, &refusals, &r));
+    TRY(json_calculation_run_in_arena(recalculate_claim_from_json, claim_json, &memory, &refusals,
+                                      &r));
     *out = found;
     out->memory = memory;
     memory = (struct buf){0};

@@ -1,90 +1,93 @@
 /* A claim recalculated with the facts that a judge has found. Pure. */
 #pragma once
-#include "litigation/claim.h"
+#include "litigation/loan_claim_calculation.h"
 
 enum { TYPED_REPAYMENTS_MAX = 20, FOUND_REPAYMENTS_MAX = 420 };
 
-enum acceleration_ruling { ACCELERATION_AS_CLAIMED, ACCELERATION_MOVED, ACCELERATION_REJECTED };
+enum loan_acceleration_ruling {
+    ACCELERATION_AS_CLAIMED,
+    ACCELERATION_MOVED,
+    ACCELERATION_REJECTED
+};
 
 /* The judge's findings of fact that change a claim; {0} changes nothing. A rate that the judge has
  * found applies to every loan note from its first day of unpaid interest. */
 struct judge_findings_of_fact {
-    /* Repayments that the claim has not deducted. The last adopted_n of them come from the loan's
-     * records, and the judge has typed in the others. */
-    struct claim_payment     repayments[FOUND_REPAYMENTS_MAX];
-    size_t                   repayments_n, adopted_n;
-    bool                     has_rate, has_penalty_rate, has_costs, refuses_compound;
-    int32_t                  rate_ppm, penalty_rate_ppm;
-    struct money             costs;
-    enum acceleration_ruling acceleration;
-    /* With ACCELERATION_MOVED, the acceleration date that the judge found; if it is earlier than
-     * claimed, the claimed date applies. With ACCELERATION_REJECTED, the instalments due by this
-     * day are awarded too; the year 0 adds none. */
-    struct date              due_on;
+    /* The repayments that the complaint has not deducted. First come those that the judge typed in,
+     * and then adopted_n that the judge accepted from the loan's records. */
+    struct claim_payment          repayments[FOUND_REPAYMENTS_MAX];
+    size_t                        repayments_n, adopted_n;
+    bool                          has_rate, has_penalty_rate, has_costs, refuses_compound;
+    int32_t                       rate_ppm, penalty_rate_ppm;
+    struct money                  costs;
+    enum loan_acceleration_ruling acceleration;
+    /* For ACCELERATION_MOVED, the day on which the judge found the whole loan due; the day stated
+     * in the complaint applies if it is later. For ACCELERATION_REJECTED, instalments due by this
+     * day are awarded too; the year 0 means none. */
+    struct date                   due_on;
 };
 
 /* The amounts that the complaint asks for, with interest up to its last calculated day. */
 struct claimed_sums {
     struct claim_payment_split parts;
     fen                        total;
-    bool    is_interest_lumped; /* the claimed interest includes penalty and compound interest */
-    bool    is_until_paid;      /* interest is claimed until payment */
-    int32_t penalty_rate_ppm;   /* the highest penalty rate claimed; 0: unknown */
+    bool interest_includes_penalties; /* the claimed interest includes penalty and compound interest
+                                       */
+    bool claims_interest_until_paid;  /* interest is claimed until payment */
+    int32_t penalty_rate_ppm;         /* the highest penalty rate claimed; 0: unknown */
 };
 
-enum recalculation_obstacle {
-    FOUND_NO_OBSTACLE,
+enum claim_recalculation_obstacle {
+    OBSTACLE_NONE,
     /* The judge found a repayment before the first day of unpaid interest. It may change the
      * default date, so no amount is calculated. */
-    FOUND_EARLIER_REPAYMENT,
-    /* The findings require calculating beyond the complaint's last day, but the sums stay at that
-     * day: they would exceed the claim (FOUND_CAPPED), or later interest was not claimed
-     * (FOUND_NOT_UNTIL_PAID). */
-    FOUND_CAPPED,
-    FOUND_NOT_UNTIL_PAID,
+    OBSTACLE_EARLIER_REPAYMENT,
+    /* In these two cases the award includes interest only up to the complaint's calculation date,
+     * although the judge's findings would extend it. Either the extra interest would exceed the
+     * claim, or the complaint claims no interest after that date. */
+    OBSTACLE_EXCEEDS_CLAIM,
+    OBSTACLE_NO_LATER_INTEREST,
 };
 
 struct recalculated_claim {
-    struct judge_findings_of_fact facts;
-    struct claimed_sums           claimed;
-    enum recalculation_obstacle   obstacle;
-    struct date                   first;         /* the first day of unpaid interest */
-    struct date                   claimed_until; /* the last day of interest in the complaint */
-    /* The last day of interest in the recalculation. A repayment or due date that the judge found
-     * can move it beyond the complaint's last day. */
-    struct date                   counted_until;
+    struct judge_findings_of_fact     facts;
+    struct claimed_sums               claimed;
+    enum claim_recalculation_obstacle obstacle;
+    struct date                       first_unpaid_day; /* the first day of unpaid interest */
+    struct date                       claimed_until; /* the last day of interest in the complaint */
+    /* The last day for which the recalculation counts interest. It is later than in the complaint
+     * if the judge found a later repayment or due date. */
+    struct date                       counted_until;
 
-    struct claim_result        calculated; /* the recalculated debt, before anything is left out */
-    /* The awarded `parts` are the recalculated debt, less what is not yet due (not_due) and what
-     * exceeds the claim (excess). */
-    struct claim_payment_split not_due, excess, parts;
+    /* The whole recalculated debt, before any cap or deduction */
+    struct claim_result        calculated;
+    /* `awarded` is the recalculated debt, less the amounts that are not yet due (`not_due`) and
+     * those that exceed the claim (`excess`). */
+    struct claim_payment_split not_due, excess, awarded;
     fen                        total;
-    /* The awarded total as of the complaint's last day of interest. */
+    /* The awarded total, with interest only up to the complaint's calculation date. */
     fen                        total_as_of_claim;
     /* The amount claimed as penalty interest but awarded as ordinary or compound interest. */
     fen                        converted_penalty;
-    /* Repayments after the complaint's last day of interest. They are deducted unless the
-     * recalculation met an obstacle. */
+    /* The total repaid after the complaint's calculation date. It is deducted from the award only
+     * if `obstacle` is OBSTACLE_NONE. */
     fen                        repaid_later;
 
     struct date accelerated_on;     /* the latest acceleration date applied; year 0: none */
     struct date all_due_on;         /* the first day on which any loan note is due in full */
-    bool        has_open_term;      /* the judge's decision on acceleration can change the sum */
+    bool        has_open_term;      /* a ruling on the loan's acceleration could change the award */
     bool        is_penalty_assumed; /* neither the contract nor the judge gives the penalty rate */
     struct buf  memory;
 };
-void recalculated_claim_fini(struct recalculated_claim *f); /* for DEFER */
+void recalculated_claim_fini(struct recalculated_claim *f); /* Frees the result's memory. */
 
-/* Recalculates a claim with the judge's findings. `question` is the JSON input of `calc claim`,
- * with the whole repayment plan and at most one cost. If it has no cost, the claimed costs arose
- * after the complaint's last day of interest.
- *
- * No item exceeds the amount claimed for it, with one exception. A later or rejected acceleration
- * turns penalty interest into ordinary interest, so the unused part of the claimed penalty interest
- * covers that interest and the compound interest on it.
- *
- * GZ_MALFORMED: the JSON input is invalid. */
-enum gz_err claim_recalculate_with_findings(struct bytes                         question,
+/* Recalculates a claim with the judge's findings. claim_json is the input of `calc claim`, with the
+ * whole repayment plan and at most one cost. Without a cost, the claimed costs count as arising
+ * after the complaint's calculation date. GZ_MALFORMED: claim_json is invalid.
+ * No part of the award exceeds the amount claimed for it, with one exception. If the judge
+ * postpones or rejects the loan's acceleration, claimed penalty interest may be awarded as ordinary
+ * or compound interest instead. */
+enum gz_err claim_recalculate_with_findings(struct bytes                         claim_json,
                                             const struct claimed_sums           *claimed,
                                             const struct judge_findings_of_fact *facts,
                                             struct recalculated_claim           *out);
@@ -92,5 +95,5 @@ enum gz_err claim_recalculate_with_findings(struct bytes                        
  * it. */
 bool        recalculated_claim_is_reduced(const struct recalculated_claim *f);
 
-fen                        claim_split_total(struct claim_payment_split s);
-struct claim_payment_split claim_result_breakdown(const struct claim_result *r);
+fen                        claim_payment_split_total(struct claim_payment_split s);
+struct claim_payment_split claim_result_amounts_by_component(const struct claim_result *r);

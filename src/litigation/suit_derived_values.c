@@ -7,7 +7,7 @@ static bool rate_text_is_zero(struct bytes rate)
     return rate.n == 0 || bytes_eq(rate, BYTES_LIT("0"));
 }
 
-static bool is_before(struct date a, struct date b)
+static bool date_is_before(struct date a, struct date b)
 {
     return date_to_days(a) < date_to_days(b);
 }
@@ -17,11 +17,11 @@ static struct date day_before(struct date d)
     return date_of_days(date_to_days(d) - 1);
 }
 
-/* --- notes ------------------------------------------------------------------------------------ */
+/* --- deriving the suit's totals, dates and terms from its loan notes -------------------------- */
 
 /* Links each of the suit's loan notes to the note at the same index in the claim calculation's
  * input and result, where one exists. */
-static enum gz_err link_notes_to_claim_and_result(struct arena *arena, struct suit_facts *s)
+static enum gz_err link_notes_to_claim_calculation(struct arena *arena, struct suit_facts *s)
 {
     const struct suit_note        *from = s->notes.first;
     const struct suit_claim_note  *claim = s->claim->notes.first;
@@ -37,7 +37,7 @@ static enum gz_err link_notes_to_claim_and_result(struct arena *arena, struct su
     return GZ_OK;
 }
 
-static enum gz_err sum_drawn_and_repaid_amounts(const struct suit_facts *s, struct suit_derived *d)
+static enum gz_err sum_drawdowns_and_repayments(const struct suit_facts *s, struct suit_derived *d)
 {
     const struct suit_note *notes = s->notes.first;
     for (size_t i = 0; i < s->notes.n; i++) {
@@ -45,19 +45,20 @@ static enum gz_err sum_drawn_and_repaid_amounts(const struct suit_facts *s, stru
         TRY(money_add(d->drawn, n->amount, &d->drawn));
         TRY(money_add(d->paid_principal, n->paid->principal, &d->paid_principal));
         TRY(money_add(d->paid_interest, n->paid->interest, &d->paid_interest));
-        if (i == 0 || is_before(n->drawn_on, d->first_drawn)) d->first_drawn = n->drawn_on;
+        if (i == 0 || date_is_before(n->drawn_on, d->first_drawn)) d->first_drawn = n->drawn_on;
     }
     return GZ_OK;
 }
 
-static bool has_same_rate(const struct suit_claim_note *a, const struct suit_claim_note *b)
+static bool notes_have_same_interest_rates(const struct suit_claim_note *a,
+                                           const struct suit_claim_note *b)
 {
     const struct suit_rate_step *x = a->rate_steps.first, *y = b->rate_steps.first;
     if (!bytes_eq(a->annual_rate, b->annual_rate) || a->rate_steps.n != b->rate_steps.n)
         return false;
     for (size_t i = 0; i < a->rate_steps.n; i++)
-        if (!bytes_eq(x[i].annual_rate, y[i].annual_rate) || is_before(x[i].from, y[i].from) ||
-            is_before(y[i].from, x[i].from))
+        if (!bytes_eq(x[i].annual_rate, y[i].annual_rate) || date_is_before(x[i].from, y[i].from) ||
+            date_is_before(y[i].from, x[i].from))
             return false;
     return true;
 }
@@ -68,19 +69,19 @@ static void derive_due_dates(const struct suit_facts *s, struct suit_derived *d)
     d->matured = true;
     for (size_t i = 0; i < s->claim->notes.n; i++) {
         const struct suit_claim_note *n = &notes[i];
-        if (!is_before(n->maturity, s->claim->cutoff)) d->matured = false;
-        if (i == 0 || is_before(d->last_maturity, n->maturity)) d->last_maturity = n->maturity;
-        if (!has_same_rate(n, &notes[0])) d->rates_differ = true;
+        if (!date_is_before(n->maturity, s->claim->cutoff)) d->matured = false;
+        if (i == 0 || date_is_before(d->last_maturity, n->maturity)) d->last_maturity = n->maturity;
+        if (!notes_have_same_interest_rates(n, &notes[0])) d->rates_differ = true;
         if (n->accelerated_on.year > 0 &&
-            (d->accelerated_on.year == 0 || is_before(n->accelerated_on, d->accelerated_on)))
+            (d->accelerated_on.year == 0 || date_is_before(n->accelerated_on, d->accelerated_on)))
             d->accelerated_on = n->accelerated_on;
     }
 }
 
 /* All notes of a contract have the same terms, so this copies the first note's. Missing values get
  * the claim calculation's defaults. */
-static enum gz_err copy_terms_of_first_note(struct arena *arena, const struct suit_facts *s,
-                                            struct suit_derived *d)
+static enum gz_err copy_terms_of_first_loan_note(struct arena *arena, const struct suit_facts *s,
+                                                 struct suit_derived *d)
 {
     struct suit_claim_note *terms = arena_alloc(arena, sizeof *terms);
     if (terms == NULL) return GZ_MEMORY;
@@ -92,22 +93,23 @@ static enum gz_err copy_terms_of_first_note(struct arena *arena, const struct su
     return GZ_OK;
 }
 
-/* --- the last day for which interest is paid -------------------------------------------------- */
+/* --- finding the last day through which the borrower has paid interest ------------------------ */
 
-/* Finds the day through which a note's interest is paid, by deducting the interest payments from
- * its periods in order. */
-static enum gz_err note_interest_paid_through_day(const struct suit_facts *s, size_t note,
-                                                  struct date *out)
+/* Finds the day through which a loan note's interest is paid, by applying the interest payments to
+ * the note's interest periods, oldest first. */
+static enum gz_err find_note_interest_paid_through_date(const struct suit_facts *s,
+                                                        size_t note_index, struct date *out)
 {
     const struct suit_step *steps = s->result->steps.first;
     struct money            paid = {0};
     for (size_t i = 0; i < s->result->steps.n; i++)
-        if (steps[i].note == note + 1 && steps[i].split != NULL)
+        if (steps[i].note == note_index + 1 && steps[i].split != NULL)
             TRY(money_add(paid, steps[i].split->interest, &paid));
-    *out = day_before(((const struct suit_claim_note *)s->claim->notes.first)[note].interest_from);
+    *out = day_before(
+        ((const struct suit_claim_note *)s->claim->notes.first)[note_index].interest_from);
     for (size_t i = 0; i < s->result->steps.n; i++) {
         const struct suit_step *step = &steps[i];
-        if (step->note != note + 1 || !bytes_eq(step->kind, BYTES_LIT("interest"))) continue;
+        if (step->note != note_index + 1 || !bytes_eq(step->kind, BYTES_LIT("interest"))) continue;
         *out = day_before(step->from);
         if (money_subtract(paid, step->amount, &paid) != GZ_OK) return GZ_OK;
         *out = day_before(step->to);
@@ -117,38 +119,40 @@ static enum gz_err note_interest_paid_through_day(const struct suit_facts *s, si
 
 /* Sets d->paid_through to the last day through which interest is paid on every loan note. It stays
  * absent if the note furthest behind has had no interest paid since its drawdown. */
-static enum gz_err find_interest_paid_through_day(const struct suit_facts *s,
-                                                  struct suit_derived     *d)
+static enum gz_err derive_interest_paid_through_date(const struct suit_facts *s,
+                                                     struct suit_derived     *d)
 {
     const struct suit_note *notes = s->notes.first;
     struct date             earliest = {0}, drawn_on = {0};
     for (size_t i = 0; i < s->notes.n && i < s->claim->notes.n; i++) {
         struct date through;
-        TRY(note_interest_paid_through_day(s, i, &through));
-        if (i > 0 && !is_before(through, earliest)) continue;
+        TRY(find_note_interest_paid_through_date(s, i, &through));
+        if (i > 0 && !date_is_before(through, earliest)) continue;
         earliest = through;
         drawn_on = notes[i].drawn_on;
     }
-    if (!is_before(earliest, drawn_on)) d->paid_through = earliest;
+    if (!date_is_before(earliest, drawn_on)) d->paid_through = earliest;
     return GZ_OK;
 }
 
-/* --- interest after the cutoff, and costs ----------------------------------------------------- */
+/* --- collecting the claimed costs, and the amounts that keep bearing interest ----------------- */
 
-static enum gz_err add_interest_base(struct bytes rate, struct money base, struct bytes at,
-                                     struct suit_interest_base *list, size_t *n)
+static enum gz_err add_interest_bearing_amount(struct bytes rate, struct money amount,
+                                               struct bytes               json_pointer,
+                                               struct suit_interest_base *bases, size_t *n)
 {
-    if (rate_text_is_zero(rate) || money_cmp(base, (struct money){0}) <= 0) return GZ_OK;
+    if (rate_text_is_zero(rate) || money_cmp(amount, (struct money){0}) <= 0) return GZ_OK;
     size_t i = 0;
-    while (i < *n && !bytes_eq(list[i].rate, rate)) i++;
-    if (i == *n) list[(*n)++] = (struct suit_interest_base){.at = at, .rate = rate};
-    return money_add(list[i].base, base, &list[i].base);
+    while (i < *n && !bytes_eq(bases[i].rate, rate)) i++;
+    if (i == *n) bases[(*n)++] = (struct suit_interest_base){.at = json_pointer, .rate = rate};
+    return money_add(bases[i].base, amount, &bases[i].base);
 }
 
-/* Sums the amounts that keep bearing interest, by rate. An enforcement judge needs one amount for
- * each rate. */
-static enum gz_err sum_interest_bases(struct arena *arena, const struct suit_facts *s,
-                                      struct suit_derived *d)
+/* Sums the amounts that keep bearing interest, separately for each interest rate. The judge who
+ * enforces the judgment needs one amount per rate. */
+static enum gz_err sum_interest_bearing_amounts_by_rate(struct arena            *arena,
+                                                        const struct suit_facts *s,
+                                                        struct suit_derived     *d)
 {
     const struct suit_result_note *notes = s->result->notes.first;
     const size_t                   n = s->result->notes.n;
@@ -158,8 +162,10 @@ static enum gz_err sum_interest_bases(struct arena *arena, const struct suit_fac
     if (penalty == NULL || compound == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < n; i++) {
         const struct suit_result_note *r = &notes[i];
-        TRY(add_interest_base(r->penalty_rate, r->overdue, at, penalty, &d->later_penalty.n));
-        TRY(add_interest_base(r->compound_rate, r->interest, at, compound, &d->later_compound.n));
+        TRY(add_interest_bearing_amount(r->penalty_rate, r->overdue, at, penalty,
+                                        &d->later_penalty.n));
+        TRY(add_interest_bearing_amount(r->compound_rate, r->interest, at, compound,
+                                        &d->later_compound.n));
     }
     d->later_penalty.first = penalty;
     d->later_compound.first = compound;
@@ -192,19 +198,19 @@ enum gz_err suit_compute_derived_values(struct arena *arena, struct suit_facts *
     if (d == NULL) return GZ_MEMORY;
     d->next = s->claim->cutoff;
     d->last = day_before(d->next);
-    if (is_before(s->overdue_since, d->next))
+    if (date_is_before(s->overdue_since, d->next))
         d->overdue_days = (uint64_t)(date_to_days(d->next) - date_to_days(s->overdue_since));
     TRY(money_add(r->interest, r->penalty, &d->interest));
     TRY(money_add(d->interest, r->compound, &d->interest));
-    TRY(link_notes_to_claim_and_result(arena, s));
-    TRY(sum_drawn_and_repaid_amounts(s, d));
+    TRY(link_notes_to_claim_calculation(arena, s));
+    TRY(sum_drawdowns_and_repayments(s, d));
     derive_due_dates(s, d);
-    TRY(copy_terms_of_first_note(arena, s, d));
-    TRY(find_interest_paid_through_day(s, d));
-    TRY(sum_interest_bases(arena, s, d));
+    TRY(copy_terms_of_first_loan_note(arena, s, d));
+    TRY(derive_interest_paid_through_date(s, d));
+    TRY(sum_interest_bearing_amounts_by_rate(arena, s, d));
     TRY(collect_claimed_costs(arena, s, d));
-    TRY(suit_derive_parties(arena, s, d));
-    TRY(suit_derive_exhibits(arena, s, d));
+    TRY(suit_derive_and_group_defendants(arena, s, d));
+    TRY(suit_sort_and_number_exhibits(arena, s, d));
     s->derived = d;
     return GZ_OK;
 }

@@ -1,22 +1,26 @@
 /* Computes the values that follow from a suit's fields: totals, dates and who is liable. Pure. */
 #pragma once
 #include "base/arena.h"
-#include "litigation/suit_claim.h"
+#include "litigation/suit_claim_amounts.h"
 
 /* Fills s->derived and the derived fields of the parties, notes and exhibits, in the arena. The
  * suit must have all required fields. GZ_LIMIT: a total overflows struct money. */
 enum gz_err suit_compute_derived_values(struct arena *arena, struct suit_facts *s);
 
-/* Part of suit_compute_derived_values. Sets each party's is_person, label and collateral, replaces
- * a shop without a trade name by its operator, and groups the parties. */
-enum gz_err suit_derive_parties(struct arena *arena, struct suit_facts *s, struct suit_derived *d);
+/* Sets each defendant's display label, collateral and is_person, and groups the defendants by role.
+ * A sole proprietorship without a trade name is replaced by its proprietor. Called by
+ * suit_compute_derived_values. */
+enum gz_err suit_derive_and_group_defendants(struct arena *arena, struct suit_facts *s,
+                                             struct suit_derived *d);
 /* Part of suit_compute_derived_values. Sorts the evidence for the evidence list, and numbers its
  * items and pages. */
-enum gz_err suit_derive_exhibits(struct arena *arena, struct suit_facts *s, struct suit_derived *d);
+enum gz_err suit_sort_and_number_exhibits(struct arena *arena, struct suit_facts *s,
+                                          struct suit_derived *d);
 /* Returns the sort key of a kind of evidence. Smaller keys come first in the evidence list. */
 size_t      suit_exhibit_kind_sort_key(struct bytes kind);
-/* Whether the text is this party's name or label (party_label.h). Call it after
- * suit_derive_parties. */
+/* Whether the text is this party's name or label (namesake_party_labels.h). Call it after
+ * suit_derive_and_group_defendants. */
 bool        suit_party_has_name_or_label(const struct suit_party *p, struct bytes text);
-/* Counts the defendants with this name or label. Collateral has an owner only if the count is 1. */
+/* Counts the defendants with this name or display label. The owner of collateral is given by name,
+ * and is identified only if the count is 1. */
 size_t      suit_count_parties_with_name(const struct suit_facts *s, struct bytes text);

@@ -1,10 +1,10 @@
 #include "litigation/suit_field_schema.h"
 
 #include "base/date.h"
-#include "base/date_text.h"
+#include "base/chinese_date.h"
 #include "base/identity_document.h"
 #include "base/money.h"
-#include "litigation/suit_facts.h"
+#include "litigation/suit_data_model.h"
 
 enum { SEX_DIGIT = 16, BIRTH_DIGIT = 6, MONTHS_A_YEAR = 12 };
 
@@ -16,18 +16,18 @@ const struct suit_field_schema *suit_schema_find_field(const struct suit_object_
     return NULL;
 }
 
-bool word_list_contains(struct bytes words, struct bytes word)
+bool spaced_list_contains_word(struct bytes spaced_list, struct bytes word)
 {
     size_t from = 0;
-    for (size_t i = 0; i <= words.n; i++) {
-        if (i < words.n && words.p[i] != ' ' && words.p[i] != '\n') continue;
-        if (i > from && bytes_eq(bytes_slice(words, from, i), word)) return true;
+    for (size_t i = 0; i <= spaced_list.n; i++) {
+        if (i < spaced_list.n && spaced_list.p[i] != ' ' && spaced_list.p[i] != '\n') continue;
+        if (i > from && bytes_eq(bytes_slice(spaced_list, from, i), word)) return true;
         from = i + 1;
     }
     return false;
 }
 
-/* --- views of a field ------------------------------------------------------------------------- */
+/* --- deriving values, such as a birth date, from a stored field ------------------------------- */
 
 /* Returns the birth date in digits 7 to 14 of an identity number (GB 11643). Year 0: none. */
 static struct date birth_date_from_id_number(struct bytes id)
@@ -60,7 +60,8 @@ static struct date date_value_of_field(const struct suit_field_schema *f, const 
     return f->type == FACT_DAY_BEFORE && d.year > 0 ? date_of_days(date_to_days(d) - 1) : d;
 }
 
-/* Removes a final 族 from an ethnic group's name, so that 汉族 gives 汉. */
+/* Removes the suffix 族 (ethnic group) from the name of an ethnic group, so that 汉族 (Han) gives
+ * 汉. */
 static struct bytes strip_ethnic_group_suffix(struct bytes text)
 {
     const struct bytes end = BYTES_LIT("族");
@@ -68,7 +69,7 @@ static struct bytes strip_ethnic_group_suffix(struct bytes text)
     return is_long ? bytes_slice(text, 0, text.n - end.n) : text;
 }
 
-struct bytes suit_field_text(const struct suit_field_schema *f, const void *field)
+struct bytes suit_field_value_as_text(const struct suit_field_schema *f, const void *field)
 {
     const struct bytes none = {0}, *text = field;
     switch (f->type) {
@@ -84,7 +85,7 @@ struct bytes suit_field_text(const struct suit_field_schema *f, const void *fiel
     }
 }
 
-static uint64_t number_at(const struct suit_field_schema *f, const void *field)
+static uint64_t number_value_of_field(const struct suit_field_schema *f, const void *field)
 {
     const uint64_t n = *(const uint64_t *)field;
     if (f->type != FACT_YEARS) return n;
@@ -95,7 +96,7 @@ bool suit_field_has_value(const struct suit_field_schema *f, const void *field)
 {
     switch (f->type) {
     case FACT_RATE: {
-        const struct bytes rate = suit_field_text(f, field);
+        const struct bytes rate = suit_field_value_as_text(f, field);
         return rate.n > 0 && !bytes_eq(rate, BYTES_LIT("0"));
     }
     case FACT_TEXT:
@@ -103,7 +104,7 @@ bool suit_field_has_value(const struct suit_field_schema *f, const void *field)
     case FACT_FORMULA:
     case FACT_SEX:
     case FACT_DOCUMENT:
-    case FACT_BELOW_ZERO: return suit_field_text(f, field).n > 0;
+    case FACT_BELOW_ZERO: return suit_field_value_as_text(f, field).n > 0;
     case FACT_DATE:
     case FACT_BIRTH:
     case FACT_DAY_BEFORE: return date_value_of_field(f, field).year > 0;
@@ -112,15 +113,15 @@ bool suit_field_has_value(const struct suit_field_schema *f, const void *field)
     case FACT_CAPITALS: return money_cmp(*(const struct money *)field, (struct money){0}) > 0;
     case FACT_NUMBER:
     case FACT_NUMERAL:
-    case FACT_YEARS: return number_at(f, field) > 0;
+    case FACT_YEARS: return number_value_of_field(f, field) > 0;
     case FACT_TRUTH: return *(const bool *)field;
     case FACT_GROUP: return *(const void *const *)field != NULL;
-    case FACT_LIST: return ((const struct suit_array *)field)->n > 0;
+    case FACT_LIST: return ((const struct suit_struct_array *)field)->n > 0;
     }
     return false;
 }
 
-/* --- printing --------------------------------------------------------------------------------- */
+/* --- formatting a field's value --------------------------------------------------------------- */
 
 /* Appends a Chinese numeral such as 三, 十二 or 一百二十. Numbers above 999 are written in
  * digits. */
@@ -135,7 +136,8 @@ static enum gz_err add_chinese_numeral(uint64_t n, struct buf *out)
     return buf_add_str(out, digits[n % 10]);
 }
 
-enum gz_err suit_field_format(const struct suit_field_schema *f, const void *field, struct buf *out)
+enum gz_err suit_field_append_display_text(const struct suit_field_schema *f, const void *field,
+                                           struct buf *out)
 {
     switch (f->type) {
     case FACT_DATE:
@@ -148,11 +150,12 @@ enum gz_err suit_field_format(const struct suit_field_schema *f, const void *fie
     case FACT_TAKEN: return money_add_grouped(*(const struct money *)field, out);
     case FACT_CAPITALS: return money_add_capitals(*(const struct money *)field, out);
     case FACT_NUMERAL:
-    case FACT_YEARS: return add_chinese_numeral(number_at(f, field), out);
-    case FACT_NUMBER: return buf_addf(out, "%llu", (unsigned long long)number_at(f, field));
-    case FACT_LIST: return buf_addf(out, "%zu", ((const struct suit_array *)field)->n);
+    case FACT_YEARS: return add_chinese_numeral(number_value_of_field(f, field), out);
+    case FACT_NUMBER:
+        return buf_addf(out, "%llu", (unsigned long long)number_value_of_field(f, field));
+    case FACT_LIST: return buf_addf(out, "%zu", ((const struct suit_struct_array *)field)->n);
     case FACT_TRUTH:
     case FACT_GROUP: return GZ_OK;
-    default: return buf_add(out, suit_field_text(f, field));
+    default: return buf_add(out, suit_field_value_as_text(f, field));
     }
 }

@@ -13,14 +13,14 @@
  * command. */
 enum { PATH_SIZE = 1024, FILE_MODE = 0644, TEXT_MAX = 1024 };
 
-/* --- the file --------------------------------------------------------------------------------- */
+/* --- reading and writing the file that records a restore from backup -------------------------- */
 
 /* The fields of the state file, which has one line per field, in this order. */
 enum { NOTICED, CONFIRMED, BY_LOG, REFILLED, LOG_NEXT, STORE_NEXT, FIELDS };
 static const char *const names[FIELDS] = {"noticed",  "confirmed", "by_log",
                                           "refilled", "log_next",  "store_next"};
 
-static enum gz_err decode_line(struct bytes *rest, const char *name, uint64_t *out)
+static enum gz_err decode_named_number_line(struct bytes *rest, const char *name, uint64_t *out)
 {
     const size_t   n = strlen(name);
     const uint8_t *end = memchr(rest->p, '\n', rest->n);
@@ -35,7 +35,7 @@ static enum gz_err decode_line(struct bytes *rest, const char *name, uint64_t *o
 static enum gz_err decode_restore_state_file(struct bytes text, struct comeback *out)
 {
     uint64_t v[FIELDS];
-    for (size_t i = 0; i < FIELDS; i++) TRY(decode_line(&text, names[i], &v[i]));
+    for (size_t i = 0; i < FIELDS; i++) TRY(decode_named_number_line(&text, names[i], &v[i]));
     if (text.n > 0) return GZ_MALFORMED;
     *out = (struct comeback){.noticed_s = (int64_t)v[NOTICED],
                              .confirmed_s = (int64_t)v[CONFIRMED],
@@ -60,7 +60,7 @@ static enum gz_err write_restore_state_file(const char *path, const struct comeb
     return file_replace(path, buf_bytes(&text), FILE_MODE);
 }
 
-static enum gz_err read_state(const char *path, struct comeback *out)
+static enum gz_err read_restore_state_file(const char *path, struct comeback *out)
 {
     DEFER(buf_fini) struct buf text = {0};
     const enum gz_err          e = file_read(path, TEXT_MAX, &text);
@@ -78,32 +78,32 @@ enum gz_err comeback_read(const char *folder, struct comeback *out)
 {
     char path[PATH_SIZE];
     TRY(path_join(folder, "comeback", path, sizeof path));
-    return read_state(path, out);
+    return read_restore_state_file(path, out);
 }
 
-/* --- locked updates --------------------------------------------------------------------------- */
+/* --- updating the restore state file under a lock --------------------------------------------- */
 
 struct locked_restore_state {
     char            path[PATH_SIZE];
-    int             held; /* A descriptor that holds the folder's lock. */
-    struct comeback was, now;
+    int             lock_fd; /* A descriptor that holds the folder's lock. */
+    struct comeback before, after;
 };
 static void unlock_restore_state(struct locked_restore_state *c)
 {
-    file_close(&c->held);
+    file_close(&c->lock_fd);
 }
 
 static enum gz_err lock_and_read_restore_state(const char *folder, struct locked_restore_state *c)
 {
     TRY(path_join(folder, "comeback", c->path, sizeof c->path));
-    TRY(file_open(folder, O_RDONLY | O_DIRECTORY, 0, &c->held));
-    if (flock(c->held, LOCK_EX) != 0) return GZ_IO;
-    TRY(read_state(c->path, &c->was));
-    c->now = c->was;
+    TRY(file_open(folder, O_RDONLY | O_DIRECTORY, 0, &c->lock_fd));
+    if (flock(c->lock_fd, LOCK_EX) != 0) return GZ_IO;
+    TRY(read_restore_state_file(c->path, &c->before));
+    c->after = c->before;
     return GZ_OK;
 }
 
-static bool is_same(const struct comeback *a, const struct comeback *b)
+static bool restore_states_are_equal(const struct comeback *a, const struct comeback *b)
 {
     return a->noticed_s == b->noticed_s && a->confirmed_s == b->confirmed_s &&
            a->by_log == b->by_log && a->is_refilled == b->is_refilled &&
@@ -112,86 +112,94 @@ static bool is_same(const struct comeback *a, const struct comeback *b)
 
 static enum gz_err save_restore_state_if_changed(const struct locked_restore_state *c)
 {
-    return is_same(&c->was, &c->now) ? GZ_OK : write_restore_state_file(c->path, &c->now);
+    return restore_states_are_equal(&c->before, &c->after)
+               ? GZ_OK
+               : write_restore_state_file(c->path, &c->after);
 }
 
 /* --- detecting a restore ---------------------------------------------------------------------- */
 
-static void require_operator_confirmation(struct comeback *c, bool by_log)
+static void require_restore_confirmation(struct comeback *restore_state, bool is_log_restored)
 {
-    if (!comeback_waits(c)) *c = (struct comeback){.noticed_s = clock_now().s};
-    c->by_log |= by_log;
+    if (!comeback_waits(restore_state))
+        *restore_state = (struct comeback){.noticed_s = clock_now().s};
+    restore_state->by_log |= is_log_restored;
 }
 
 /* Whether the operator's confirmation that no other copy of the bank is running covers entries that
- * the courts cosigned at cosigned_s. It covers what the old copy appended before it was shut down.
- * Later entries come from a copy that is still running. */
-static bool confirmation_covers_entries(const struct comeback *c, int64_t cosigned_s)
+ * the courts cosigned at cosigned_at_s. It covers what the old copy appended before it was shut
+ * down. Later entries come from a copy that is still running. */
+static bool confirmation_covers_cosigned_entries(const struct comeback *restore_state,
+                                                 int64_t                cosigned_at_s)
 {
-    return c->confirmed_s != 0 && c->log_next == 0 &&
-           cosigned_s <= c->confirmed_s + COMEBACK_CLOCKS_S;
+    return restore_state->confirmed_s != 0 && restore_state->log_next == 0 &&
+           cosigned_at_s <= restore_state->confirmed_s + CLOCK_SKEW_TOLERANCE_S;
 }
 
 enum gz_err comeback_note_log(const char *folder, uint64_t size, int64_t cosigned_s)
 {
-    DEFER(unlock_restore_state) struct locked_restore_state c = {.held = -1};
+    DEFER(unlock_restore_state) struct locked_restore_state c = {.lock_fd = -1};
     TRY(lock_and_read_restore_state(folder, &c));
-    if (size == 0 && c.was.noticed_s == 0) c.now.is_refilled = true;
-    else if (size > 0 && !c.was.is_refilled && !confirmation_covers_entries(&c.was, cosigned_s))
-        require_operator_confirmation(&c.now, true);
+    if (size == 0 && c.before.noticed_s == 0) c.after.is_refilled = true;
+    else if (size > 0 && !c.before.is_refilled &&
+             !confirmation_covers_cosigned_entries(&c.before, cosigned_s))
+        require_restore_confirmation(&c.after, true);
     return save_restore_state_if_changed(&c);
 }
 
 enum gz_err comeback_record_backup_restore(const char *folder)
 {
-    DEFER(unlock_restore_state) struct locked_restore_state c = {.held = -1};
+    DEFER(unlock_restore_state) struct locked_restore_state c = {.lock_fd = -1};
     TRY(lock_and_read_restore_state(folder, &c));
-    require_operator_confirmation(&c.now, true);
+    require_restore_confirmation(&c.after, true);
     return save_restore_state_if_changed(&c);
 }
 
-static void detect_database_behind_log(struct comeback *c, const struct comeback_store *s)
+static void detect_database_behind_log(struct comeback             *restore_state,
+                                       const struct comeback_store *positions)
 {
-    const bool is_behind = s->store_next < s->log_next;
-    const bool is_known = c->log_next == s->log_next && c->store_next == s->store_next;
-    c->is_refilled = false;
+    const bool is_behind = positions->store_next < positions->log_next;
+    const bool is_known = restore_state->log_next == positions->log_next &&
+                          restore_state->store_next == positions->store_next;
+    restore_state->is_refilled = false;
     if (!is_behind) {
-        /* The database has caught up with the log: either the recovery is complete, or an
-         * up-to-date database has replaced the restored one again. */
-        if (!comeback_waits(c) || (!c->by_log && !s->is_imported)) *c = (struct comeback){0};
-    } else if (c->confirmed_s == 0 || (c->log_next != 0 && !is_known))
-        require_operator_confirmation(c, false);
+        /* The database has caught up with the log. Either the recovery is complete, or the restored
+         * database has been replaced by an up-to-date one. */
+        if (!comeback_waits(restore_state) || (!restore_state->by_log && !positions->is_imported))
+            *restore_state = (struct comeback){0};
+    } else if (restore_state->confirmed_s == 0 || (restore_state->log_next != 0 && !is_known))
+        require_restore_confirmation(restore_state, false);
     else {
-        c->log_next = s->log_next;
-        c->store_next = s->store_next;
+        restore_state->log_next = positions->log_next;
+        restore_state->store_next = positions->store_next;
     }
 }
 
 enum gz_err comeback_note_store(const char *folder, const struct comeback_store *s,
                                 struct comeback *out)
 {
-    DEFER(unlock_restore_state) struct locked_restore_state c = {.held = -1};
+    DEFER(unlock_restore_state) struct locked_restore_state c = {.lock_fd = -1};
     TRY(lock_and_read_restore_state(folder, &c));
-    detect_database_behind_log(&c.now, s);
+    detect_database_behind_log(&c.after, s);
     TRY(save_restore_state_if_changed(&c));
-    *out = c.now;
+    *out = c.after;
     return GZ_OK;
 }
 
-enum gz_err comeback_confirm_old_copy_stopped(const char *folder, int64_t now_s)
+enum gz_err comeback_confirm_old_instance_stopped(const char *folder, int64_t now_s)
 {
-    DEFER(unlock_restore_state) struct locked_restore_state c = {.held = -1};
+    DEFER(unlock_restore_state) struct locked_restore_state c = {.lock_fd = -1};
     TRY(lock_and_read_restore_state(folder, &c));
-    if (c.was.noticed_s == 0) return GZ_MISSING;
-    if (c.was.confirmed_s != 0) return GZ_CONFLICT;
-    c.now.confirmed_s = now_s;
+    if (c.before.noticed_s == 0) return GZ_MISSING;
+    if (c.before.confirmed_s != 0) return GZ_CONFLICT;
+    c.after.confirmed_s = now_s;
     return save_restore_state_if_changed(&c);
 }
 
 enum gz_err comeback_clear_restore_state(const char *folder)
 {
-    DEFER(unlock_restore_state) struct locked_restore_state c = {.held = -1};
+    DEFER(unlock_restore_state) struct locked_restore_state c = {.lock_fd = -1};
     TRY(lock_and_read_restore_state(folder, &c));
-    c.now = (struct comeback){0};
+    c.after = (struct comeback){0};
     return save_restore_state_if_changed(&c);
 }

@@ -10,18 +10,20 @@
 #include "base/err.h"
 
 enum {
-    COMEBACK_CLOCKS_S = 60 /* the tolerated clock skew between bank and courts */
+    CLOCK_SKEW_TOLERANCE_S = 60 /* the tolerated clock skew between bank and courts */
 };
 
 struct comeback {
     int64_t  noticed_s;   /* When the restore was detected. 0: no confirmation is needed. */
     int64_t  confirmed_s; /* When an operator confirmed that no other copy runs. 0: not yet. */
-    bool     by_log;      /* The log itself was rolled back, not only the database. */
+    /* The log itself was restored to an older state, not only the database. */
+    bool     by_log;
     /* The log was lost and is being fetched in full from the courts. If a crash interrupts that,
-     * the partial log needs no confirmation. */
+     * the incomplete log is not taken for a restore that an operator must confirm. */
     bool     is_refilled;
-    /* The next submission numbers of the log and of the still outdated database, which the
-     * operator's confirmation covers. 0: they have not been compared since the confirmation. */
+    /* The next submission number in the log and in the restored database, as first seen after the
+     * operator confirmed the restore. If either changes, the operator must confirm again. 0: not
+     * seen yet. */
     uint64_t log_next, store_next;
 };
 static inline bool comeback_waits(const struct comeback *c)
@@ -29,8 +31,9 @@ static inline bool comeback_waits(const struct comeback *c)
     return c->noticed_s != 0 && c->confirmed_s == 0;
 }
 
-/* Reads the restore state from the bank's folder. A missing file gives all zeros, and a damaged
- * file makes an operator confirm again. Fails with GZ_IO. */
+/* Reads from the bank's folder whether a restore from backup was detected and confirmed. A missing
+ * file gives all zeros. After a damaged file, an operator must confirm the restore again. Fails
+ * with GZ_IO. */
 enum gz_err comeback_read(const char *folder, struct comeback *out);
 
 /* Records that the bank's log, which has `size` entries, is behind the courts' copy. Call it before
@@ -42,18 +45,20 @@ enum gz_err comeback_note_log(const char *folder, uint64_t size, int64_t cosigne
  * running, even if the courts have no newer entries. */
 enum gz_err comeback_record_backup_restore(const char *folder);
 
-/* How far the database is behind the log, once the log has caught up with the courts. */
+/* Compares a restored bank's database with its log, after the log has been updated from the
+ * courts. */
 struct comeback_store {
-    /* The next submission numbers. The database is behind if store_next is smaller. */
+    /* The next chain submission's number according to the log and to the database. The database is
+     * behind if store_next is smaller. */
     uint64_t log_next, store_next;
-    bool     is_imported; /* An operator imported the database's last submissions from the log. */
+    bool     is_imported; /* An operator has imported the missing submissions from the log. */
 };
 enum gz_err comeback_note_store(const char *folder, const struct comeback_store *s,
                                 struct comeback *out);
 
 /* Records an operator's confirmation that no other copy is running. GZ_MISSING: no confirmation is
  * needed. GZ_CONFLICT: it was already given. */
-enum gz_err comeback_confirm_old_copy_stopped(const char *folder, int64_t now_s);
-/* Clears the record of a restore. Call it when the bank has keys that no other copy of it has, so
- * that no operator needs to confirm that the other copy is stopped. */
+enum gz_err comeback_confirm_old_instance_stopped(const char *folder, int64_t now_s);
+/* Forgets that the bank was restored from a backup. Call this when the bank has keys that its old
+ * instance lacks, so that no operator needs to confirm that the old instance is stopped. */
 enum gz_err comeback_clear_restore_state(const char *folder);

@@ -6,7 +6,7 @@
 
 enum { PATH_SIZE = 2048, FOLDER_MODE = 0700, FILE_MODE = 0644 };
 
-/* --- entries ---------------------------------------------------------------------------------- */
+/* --- copying log entries ---------------------------------------------------------------------- */
 
 static enum gz_err copy_log_submissions(const struct append_file *from, enum suite suite,
                                         uint64_t size, int to)
@@ -39,7 +39,7 @@ enum gz_err continuation_copy(const char *from, enum suite suite, uint64_t size,
     return folder_sync(to);
 }
 
-/* --- checkpoints ------------------------------------------------------------------------------ */
+/* --- copying checkpoints ---------------------------------------------------------------------- */
 
 static bool checkpoint_matches_chain(const struct chain_files *chain, const struct checkpoint *c)
 {
@@ -66,7 +66,7 @@ struct checkpoint_copier {
     struct policies                   *policies;
     const struct chain_files          *chain;
     struct checkpoint_store           *store;
-    struct uncopied_checkpoint_summary left;
+    struct uncopied_checkpoint_summary uncopied;
 };
 
 static void count_checkpoint_not_copied(struct checkpoint_copier *w, const struct note *note,
@@ -75,16 +75,17 @@ static void count_checkpoint_not_copied(struct checkpoint_copier *w, const struc
     const struct policy *policy = policies_last_earlier(w->policies)->policy;
     struct policy_quorum quorum = {0};
     const char          *why = NULL;
-    w->left.checkpoints++;
-    if (size > w->left.size) w->left.size = size;
-    if (policy_check_note(policy, note, &quorum, NULL, &why) == GZ_OK && size > w->left.quorum_size)
-        w->left.quorum_size = size;
+    w->uncopied.count++;
+    if (size > w->uncopied.max_size) w->uncopied.max_size = size;
+    if (policy_check_note(policy, note, &quorum, NULL, &why) == GZ_OK &&
+        size > w->uncopied.max_cosigned_size)
+        w->uncopied.max_cosigned_size = size;
 }
 
 /* Copies one checkpoint of the earlier log if it matches the new chain's tree. The checkpoint for
  * the chain's full size is skipped, because it is stored later with the signatures from the policy
  * history. */
-static enum gz_err copy_checkpoint_if_matching(void *ctx, const struct checkpoint_record *r)
+static enum gz_err copy_checkpoint_if_it_matches_chain(void *ctx, const struct checkpoint_record *r)
 {
     struct checkpoint_copier *w = ctx;
     struct note               note;
@@ -112,9 +113,9 @@ enum gz_err continuation_copy_checkpoints(const char *old_folder, const char *fo
     TRY(checkpoint_store_open(path, NULL, &store));
     struct checkpoint_copier w = {.policies = p, .chain = chain, .store = store};
     TRY(path_join(old_folder, "checkpoints", path, sizeof path));
-    const enum gz_err e = checkpoint_store_salvage(path, copy_checkpoint_if_matching, &w);
+    const enum gz_err e = checkpoint_store_salvage(path, copy_checkpoint_if_it_matches_chain, &w);
     if (e != GZ_MISSING) TRY(e);
     TRY(continuation_keep_closing(folder, p, chain, store));
-    *out = w.left;
+    *out = w.uncopied;
     return GZ_OK;
 }

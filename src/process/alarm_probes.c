@@ -2,9 +2,9 @@
 
 #include "app/outage.h"
 #include "consortium/block_governance.h"
-#include "host/alarm_file.h"
+#include "host/alarm_persistence.h"
 #include "host/host.h"
-#include "host/metric.h"
+#include "host/metric_registry.h"
 #include "store/litigation/filing_todo.h"
 #include "store/litigation/found_filing.h"
 #include "store/litigation/loan_history_cache.h"
@@ -14,53 +14,57 @@
 enum {
     /* The consensus engine starts after its node, so its first answer may take this long. */
     ENGINE_START_MS = 30 * 1000,
-    /* How long a submission may wait for a block. This is longer than the consensus round that an
-     * absent proposer wastes. */
+    /* How long a submission to the chain may wait to be included in a block before an alarm is
+     * raised. This is longer than one consensus round, because a round fails if its proposer is
+     * absent. */
     BLOCK_WAIT_MS = 8 * 1000,
 };
 
 /* The chain's member organisations for which one alarm condition currently holds. */
-struct member_names {
+struct chain_member_names {
     size_t      n;
     const char *names[POLICY_MEMBERS_MAX + 1];
 };
 
-static void add_member_name_if_affected(bool has_cause, const char *name, struct member_names *list)
+static void add_member_name_if_affected(bool is_affected, const char *name,
+                                        struct chain_member_names *list)
 {
-    if (has_cause && list->n < COUNT_OF(list->names)) list->names[list->n++] = name;
+    if (is_affected && list->n < COUNT_OF(list->names)) list->names[list->n++] = name;
 }
 
-static void set_alarm_for_listed_members(enum alarm_code code, const struct member_names *list)
+static void set_alarm_for_chain_members(enum alarm_code code, const struct chain_member_names *list)
 {
-    alarm_set_only_for_subjects(code, list->names, list->n);
+    alarm_replace_active_subjects(code, list->names, list->n);
 }
 
-static bool is_frozen_or_suspended(enum log_standing s)
+static bool is_member_frozen_or_suspended(enum log_standing membership)
 {
-    return s == LOG_FROZEN || s == LOG_SUSPENDED;
+    return membership == LOG_FROZEN || membership == LOG_SUSPENDED;
 }
 
 /* Ends an alarm with an automatic note, because someone has resolved its cause elsewhere. */
 static void end_alarm_with_automatic_note(enum alarm_code code, const char *subject,
                                           const char *text)
 {
-    (void)!alarm_note(&(struct alarm_note){code, subject, "guzheng", text});
+    (void)!alarm_acknowledge_with_note(
+        &(struct alarm_operator_note){code, subject, "guzheng", text});
 }
 
-/* --- Bank and court platform ------------------------------------------------------------------ */
+/* --- Alarms of a bank or court platform ------------------------------------------------------- */
 
-static void update_court_member_alarms(struct bank_alarms *a)
+static void update_witness_court_alarms(struct bank_alarms *a)
 {
-    struct members_seen seen = {0};
-    struct log_status   log;
-    struct member_names away = {0}, restricted = {0}, refusing = {0};
+    struct members_seen       seen = {0};
+    struct log_status         log;
+    struct chain_member_names away = {0}, restricted = {0}, refusing = {0};
     member_watch_get(a->bank->members, &seen);
     log_service_status(a->bank->log, &log);
     for (const struct polled_witness_status *m = seen.members; m < seen.members + seen.n; m++) {
         const bool is_away =
-            !m->is_reached && (clock_now().s - m->silent_since) * 1000 >= ALARM_GRACE_MS;
-        add_member_name_if_affected(is_away && m->standing != LOG_REMOVED, m->name, &away);
-        add_member_name_if_affected(is_frozen_or_suspended(m->standing), m->name, &restricted);
+            !m->is_reachable && (clock_now().s - m->unreachable_since_s) * 1000 >= ALARM_GRACE_MS;
+        add_member_name_if_affected(is_away && m->membership_state != LOG_REMOVED, m->name, &away);
+        add_member_name_if_affected(is_member_frozen_or_suspended(m->membership_state), m->name,
+                                    &restricted);
     }
     for (size_t i = 0; i < log.witnesses_n; i++)
         add_member_name_if_affected(log.witnesses[i].refused, log.witnesses[i].name, &refusing);
@@ -68,17 +72,17 @@ static void update_court_member_alarms(struct bank_alarms *a)
     alarm_set_if(ALARM_QUORUM_LOST, "",
                  alarm_condition_has_lasted(lacks_quorum, ALARM_GRACE_MS, &a->no_quorum_ms));
     alarm_set_if(ALARM_COSIGN_LATE, "", !lacks_quorum && seen.waits_since != 0);
-    set_alarm_for_listed_members(ALARM_COURT_AWAY, &away);
-    set_alarm_for_listed_members(ALARM_MEMBER_RESTRICTED, &restricted);
-    set_alarm_for_listed_members(ALARM_COURT_REFUSES_LOG, &refusing);
+    set_alarm_for_chain_members(ALARM_COURT_AWAY, &away);
+    set_alarm_for_chain_members(ALARM_MEMBER_RESTRICTED, &restricted);
+    set_alarm_for_chain_members(ALARM_COURT_REFUSES_LOG, &refusing);
 }
 
 /* Ends the alarm about filings that the court has but the bank does not know, once all are
  * resolved. After a restore, every filing from the lost period is such a filing at first. */
-static enum gz_err update_unknown_filing_alarm(struct bank_alarms *a, struct db *db)
+static enum gz_err end_unknown_filings_alarm_if_resolved(struct bank_alarms *a, struct db *db)
 {
     uint64_t all, settled;
-    TRY(found_filing_count_resolved(db, &all, &settled));
+    TRY(unknown_court_filings_count_resolved(db, &all, &settled));
     if (a->has_read_store && settled == all && settled > a->found_settled)
         end_alarm_with_automatic_note(ALARM_FILING_FOREIGN, "", "各件都已接管，或已由人核实");
     a->found_settled = settled;
@@ -87,22 +91,23 @@ static enum gz_err update_unknown_filing_alarm(struct bank_alarms *a, struct db 
 
 static enum gz_err update_bank_database_alarms(struct bank_alarms *a, struct db *db)
 {
-    const struct alarm_counts screening = alarm_counts_of(ALARM_SCREENING_FAILED);
-    bool                      has_cause = false;
-    TRY(filing_todo_exists(db, FILING_TASK_STUCK, &has_cause));
+    const struct alarm_transition_counts screening =
+        alarm_get_transition_counts(ALARM_SCREENING_FAILED);
+    bool has_cause = false;
+    TRY(any_filing_has_todo_task(db, FILING_TASK_STUCK, &has_cause));
     alarm_set_if(ALARM_FILING_STUCK, "", has_cause);
-    TRY(filing_todo_exists(db, FILING_TASK_VANISHED, &has_cause));
+    TRY(any_filing_has_todo_task(db, FILING_TASK_VANISHED, &has_cause));
     alarm_set_if(ALARM_FILING_VANISHED, "", has_cause);
-    /* The query for failed deadline calculations reads a row of every loan, so run it only at
-     * start-up and while its alarm is active. */
-    if (!a->has_read_store || screening.begun > screening.ended) {
+    /* The query for failed deadline calculations reads a row for every loan, so run it only at
+     * start-up and while the alarm about such failures is active. */
+    if (!a->has_read_store || screening.raised > screening.ended) {
         TRY(cached_history_any_refresh_failed(db, &has_cause));
         alarm_set_if(ALARM_SCREENING_FAILED, "deadlines", has_cause);
     }
-    return update_unknown_filing_alarm(a, db);
+    return end_unknown_filings_alarm_if_resolved(a, db);
 }
 
-static enum gz_err probe_store(struct bank_alarms *a)
+static enum gz_err update_database_alarms(struct bank_alarms *a)
 {
     DB_SESSION(db, a->bank->pool);
     return a->probe_store == NULL ? update_bank_database_alarms(a, db) : a->probe_store(a->ctx, db);
@@ -110,13 +115,13 @@ static enum gz_err probe_store(struct bank_alarms *a)
 
 /* Updates the alarms of a bank or court platform. If the database cannot be read, the alarms that
  * depend on it stay unchanged, and the read error raises its own alarm. */
-static void update_bank_or_platform_alarms(void *ctx)
+static void update_bank_or_court_platform_alarms(void *ctx)
 {
     struct bank_alarms *a = ctx;
     (void)witness_clock_state(a->bank->clock);
-    update_court_member_alarms(a);
+    update_witness_court_alarms(a);
     if (clock_monotonic_ms() < a->store_due_ms || outage_is_on()) return;
-    a->has_read_store |= probe_store(a) == GZ_OK;
+    a->has_read_store |= update_database_alarms(a) == GZ_OK;
     a->store_due_ms = clock_monotonic_ms() + ALARM_PROBE_MS;
 }
 
@@ -134,17 +139,17 @@ enum gz_err bank_alarms_open(const struct config *config, const struct bank *ban
     const struct alarm_watch_options o = {
         .process = is_platform ? "court" : "bank",
         .config = config,
-        .places = config_text(config, "database_url")[0] == 0 ? places : vault_places,
-        .far_places = far_places,
-        .neighbour = has_witness ? "witness" : "node",
-        .neighbour_url = config_text(config, has_witness ? "mirror_url" : "node_url"),
+        .data_path_settings = config_text(config, "database_url")[0] == 0 ? places : vault_places,
+        .backup_path_settings = far_places,
+        .relayed_process = has_witness ? "witness" : "node",
+        .relayed_url = config_text(config, has_witness ? "mirror_url" : "node_url"),
         .ctx = out,
-        .probe = update_bank_or_platform_alarms};
+        .probe = update_bank_or_court_platform_alarms};
     out->bank = bank;
     return alarm_watch_open(&o, &out->watch);
 }
 
-/* --- Witness ---------------------------------------------------------------------------------- */
+/* --- Alarms of a witness ---------------------------------------------------------------------- */
 
 /* Raises an alarm for each log that the witness has stopped cosigning. The call to witness_status
  * also checks the machine's clock. */
@@ -169,7 +174,7 @@ enum gz_err witness_alarms_open(const struct config *config, struct witness *wit
     return alarm_watch_open(&o, out);
 }
 
-/* --- Node ------------------------------------------------------------------------------------- */
+/* --- Alarms of a chain node ------------------------------------------------------------------- */
 
 /* Raises the alarms about unreachable members and a lost quorum. A block needs more than two thirds
  * of the voting members. Their nodes may answer while their consensus engines are down, so a
@@ -177,19 +182,19 @@ enum gz_err witness_alarms_open(const struct config *config, struct witness *wit
 static void update_member_and_quorum_alarms(struct node_alarms                  *a,
                                             const struct cosign_exchange_status *x)
 {
-    struct block_log       *log = chain_node_log(a->node);
-    struct block_log_status status;
-    struct member_names     away = {0}, restricted = {0};
-    unsigned                silent_voters = 0;
+    struct block_log         *log = chain_node_log(a->node);
+    struct block_log_status   status;
+    struct chain_member_names away = {0}, restricted = {0};
+    unsigned                  silent_voters = 0;
     block_log_status(log, &status);
     for (size_t i = 0; i < x->members_n; i++) {
         const char             *name = x->members[i].name;
-        const enum log_standing standing = block_log_standing(log, name);
-        const bool              is_silent = !x->members[i].is_reached && standing != LOG_REMOVED;
+        const enum log_standing membership = block_log_standing(log, name);
+        const bool              is_silent = !x->members[i].is_reached && membership != LOG_REMOVED;
         add_member_name_if_affected(
             alarm_condition_has_lasted(is_silent, ALARM_GRACE_MS, &a->away_ms[i]), name, &away);
-        add_member_name_if_affected(is_frozen_or_suspended(standing), name, &restricted);
-        silent_voters += is_silent && standing != LOG_SUSPENDED;
+        add_member_name_if_affected(is_member_frozen_or_suspended(membership), name, &restricted);
+        silent_voters += is_silent && membership != LOG_SUSPENDED;
     }
     const bool lacks_quorum = silent_voters > 0 && 3 * silent_voters >= status.voters;
     const bool waits = status.waiting > 0 && status.height == a->height && !status.is_missing;
@@ -202,8 +207,8 @@ static void update_member_and_quorum_alarms(struct node_alarms                  
                  alarm_condition_has_lasted(lacks_quorum, ALARM_GRACE_MS, &a->no_quorum_ms) ||
                      has_no_block);
     add_member_name_if_affected(status.is_below_minimum, "", &restricted);
-    set_alarm_for_listed_members(ALARM_COURT_AWAY, &away);
-    set_alarm_for_listed_members(ALARM_MEMBER_RESTRICTED, &restricted);
+    set_alarm_for_chain_members(ALARM_COURT_AWAY, &away);
+    set_alarm_for_chain_members(ALARM_MEMBER_RESTRICTED, &restricted);
 }
 
 static void update_consensus_engine_alarm(struct node_alarms *a)
@@ -216,16 +221,16 @@ static void update_consensus_engine_alarm(struct node_alarms *a)
     alarm_set_if(ALARM_ENGINE_STALLED, "", is_silent || chain_node_stands_still(a->node));
 }
 
-/* Moving the proofs of misbehaviour out of the `evidence` folder ends their alarms. The alarms'
- * has_evidence flag survives a restart, because the operator may move the proofs while the node is
- * down. */
-static void update_misbehaviour_alarms(const struct node_alarms *a)
+/* Ends the alarms about a chain member's proven misbehaviour once the operator has moved the proof
+ * files out of the `evidence` folder. Each alarm remembers across restarts that it had such files,
+ * because they may be moved while the node is down. */
+static void end_resolved_misbehaviour_alarms(const struct node_alarms *a)
 {
     static const enum alarm_code proven[] = {ALARM_LOG_CONTRADICTED, ALARM_CHAIN_CONFLICT,
                                              ALARM_KEY_MISUSED};
     DEFER(alarm_list_fini) struct alarm_list list = {0};
     if (chain_node_count_proofs(a->node) > 0) {
-        for (size_t i = 0; i < COUNT_OF(proven); i++) alarm_mark_has_evidence_files(proven[i]);
+        for (size_t i = 0; i < COUNT_OF(proven); i++) alarm_mark_evidence_files_saved(proven[i]);
         return;
     }
     if (alarm_list_init(&list) != GZ_OK) return;
@@ -241,7 +246,7 @@ static void update_chain_node_alarms(void *ctx)
     chain_node_exchange(a->node, &exchange); /* This call also checks the machine's clock. */
     alarm_set_if(ALARM_COSIGN_STOPPED, "", exchange.is_stopped);
     update_member_and_quorum_alarms(a, &exchange);
-    update_misbehaviour_alarms(a);
+    end_resolved_misbehaviour_alarms(a);
     update_consensus_engine_alarm(a);
 }
 

@@ -7,16 +7,18 @@
 #include "process/alarm_watch.h"
 #include "witness/witness.h"
 
-/* The probe state of a bank or of the court platform (process/platform_alarms.h). */
+/* The state of the periodic alarm checks of a bank or of the court platform
+ * (process/court_platform_alarms.h). */
 struct bank_alarms {
     const struct bank  *bank;
     struct alarm_watch *watch;
     int64_t             no_quorum_ms, store_due_ms;
     bool                has_read_store;
-    /* How many filings that only the court knew of had been resolved at the previous probe. */
+    /* Some filings are known only to the court, such as after a restore. This is how many of them
+     * had been resolved at the previous check. */
     uint64_t            found_settled;
     void               *ctx;
-    /* The court platform's check of its database; NULL for a bank. */
+    /* Updates the court platform's alarms that depend on its database; NULL for a bank. */
     enum gz_err (*probe_store)(void *ctx, struct db *db);
 };
 enum gz_err bank_alarms_open(const struct config *config, const struct bank *bank,

@@ -11,9 +11,9 @@
 #include "host/host.h"
 #include "host/http_client.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
-#include "host/load_monitor.h"
-#include "host/metric.h"
+#include "host/json_type_conversions.h"
+#include "host/machine_load_monitor.h"
+#include "host/metric_registry.h"
 #include "host/worker.h"
 #include "process/pair_config.h"
 #include "process/process.h"
@@ -31,34 +31,36 @@ struct alarm_watch {
     struct alarm_watch_options o;
     char                       note_path[PROCESS_PATH_MAX + 32];
     struct http_client        *http;
-    /* Since when the node or witness whose alarms are relayed has not answered. */
+    /* The time since which the node or witness, whose alarms this process relays, has not
+     * answered. */
     int64_t                    silent_ms;
     struct load_monitor        load;
     struct worker             *ticking, *probing, *relaying, *measuring;
     struct http_server        *metrics;
 };
 
-bool alarm_condition_has_lasted(bool holds, int64_t ms, int64_t *since_ms)
+bool alarm_condition_has_lasted(bool is_true_now, int64_t duration_ms, int64_t *since_ms)
 {
     const int64_t now_ms = clock_monotonic_ms();
-    if (!holds) *since_ms = 0;
+    if (!is_true_now) *since_ms = 0;
     else if (*since_ms == 0) *since_ms = now_ms;
-    return holds && now_ms - *since_ms >= ms;
+    return is_true_now && now_ms - *since_ms >= duration_ms;
 }
 
-/* --- Periodic rounds -------------------------------------------------------------------------- */
+/* --- Periodically checking alarm notes, timers and disk space --------------------------------- */
 
-/* Applies an operator's note on an alarm from its file, and removes the file. `guzheng alarm note`
- * waits for the file to disappear and then checks the alarm. */
-static void apply_alarm_note_file(const struct alarm_watch *w)
+/* Reads an operator's note on an alarm from a file, acknowledges the alarm with it, and removes the
+ * file. The command `guzheng alarm note` waits for the file to disappear and then checks the
+ * alarm. */
+static void acknowledge_alarm_from_note_file(const struct alarm_watch *w)
 {
     DEFER(buf_fini) struct buf text = {0};
-    struct alarm_note          note;
+    struct alarm_operator_note note;
     if (access(w->note_path, F_OK) != 0) return;
     enum gz_err               e = file_read(w->note_path, ALARM_REQUEST_MAX, &text);
     DEFER(json_unref) json_t *request = json_parse(buf_bytes(&text));
     if (e == GZ_OK) e = alarm_note_decode(request, &note);
-    if (e == GZ_OK) e = alarm_note(&note);
+    if (e == GZ_OK) e = alarm_acknowledge_with_note(&note);
     if (e != GZ_OK) log_line(LOG_WARNING, "alarms", "a note is not taken: %s", err_name(e));
     (void)unlink(w->note_path);
 }
@@ -69,9 +71,9 @@ static int64_t update_metrics_and_alarm_timers(void *ctx)
     disk_space_measure_all();
     load_monitor_poll(&w->load, "", clock_monotonic_ms());
     metric_check_thresholds();
-    if (w->o.takes_note_files) apply_alarm_note_file(w);
-    alarm_end_quiet_alarms(config_integer(w->o.config, "test_alarm_quiet"));
-    alarm_file_retry_save();
+    if (w->o.takes_note_files) acknowledge_alarm_from_note_file(w);
+    alarm_end_those_with_cause_gone(config_integer(w->o.config, "test_alarm_quiet"));
+    alarm_persistence_retry_save();
     return TICK_MS;
 }
 
@@ -87,12 +89,12 @@ static int64_t run_process_alarm_probe(void *ctx)
 static int64_t measure_backup_disk_space(void *ctx)
 {
     const struct alarm_watch *w = ctx;
-    for (const char *const *key = w->o.far_places; *key != NULL; key++)
+    for (const char *const *key = w->o.backup_path_settings; *key != NULL; key++)
         disk_space_measure_path(*key, config_text(w->o.config, *key));
     return ALARM_PROBE_MS;
 }
 
-/* --- Relaying the neighbour's alarms ---------------------------------------------------------- */
+/* --- Relaying the alarms of this organisation's node or witness ------------------------------- */
 
 /* Prefixes the subject of each relayed alarm with its source, "node" or "witness". Drops the alarms
  * about unreachable members, which this process detects itself. */
@@ -109,34 +111,35 @@ static void prefix_relayed_alarm_subjects(const char *neighbour, struct alarm_li
     list->n = kept;
 }
 
-/* Fetches the alarms of this process's own node or witness (its neighbour). An older version
- * answers 404, and a gateway answers 5xx if the neighbour is down. While the neighbour is
- * unreachable, its last known alarms stay active. */
-static int64_t relay_node_or_witness_alarms(void *ctx)
+/* Fetches the alarms of the node or witness that belongs to this process's organisation. An older
+ * version of it answers 404, and a gateway answers 5xx if it is down. While it is unreachable, its
+ * last known alarms stay active. */
+static int64_t fetch_alarms_of_node_or_witness(void *ctx)
 {
     struct alarm_watch                        *w = ctx;
     DEFER(http_answer_fini) struct http_answer a = {0};
-    DEFER(alarm_list_fini) struct alarm_list   theirs = {0};
+    DEFER(alarm_list_fini) struct alarm_list   relayed = {0};
     char                                       url[PROCESS_URL_MAX + 16];
-    (void)snprintf(url, sizeof url, "%s/alarms", w->o.neighbour_url);
+    (void)snprintf(url, sizeof url, "%s/alarms", w->o.relayed_url);
     const enum gz_err e = http_get(w->http, url, NEIGHBOUR_ANSWER_MS, NEIGHBOUR_ANSWER_MAX, &a);
     const bool        answers = e == GZ_OK && a.status < 500;
-    alarm_set_if(ALARM_PROCESS_GONE, w->o.neighbour,
+    alarm_set_if(ALARM_PROCESS_GONE, w->o.relayed_process,
                  alarm_condition_has_lasted(!answers, ALARM_GRACE_MS, &w->silent_ms));
     if (!answers) return TICK_MS;
     DEFER(json_unref) json_t *answer = json_parse(buf_bytes(&a.body));
-    if (alarm_list_decode(json_object_get(answer, "alarms"), &theirs) != GZ_OK) return TICK_MS;
-    prefix_relayed_alarm_subjects(w->o.neighbour, &theirs);
-    alarm_import_from_peer(&theirs);
+    if (alarm_list_decode(json_object_get(answer, "alarms"), &relayed) != GZ_OK) return TICK_MS;
+    prefix_relayed_alarm_subjects(w->o.relayed_process, &relayed);
+    alarm_import_from_node_process(&relayed);
     return NEIGHBOUR_EVERY_MS;
 }
 
-/* --- Opening ---------------------------------------------------------------------------------- */
+/* --- Starting the metrics server and the alarm threads ---------------------------------------- */
 
 enum gz_err alarm_watch_open_metrics(const char *process, const struct config *c,
                                      struct http_server **out)
 {
-    static const struct http_route routes[] = {{"GET", "/metrics", alarm_handle_metrics, 0}};
+    static const struct http_route routes[] = {
+        {"GET", "/metrics", alarm_handle_metrics_request, 0}};
 
     const struct http_options o = {.address = "127.0.0.1",
                                    .port = (uint16_t)config_integer(c, "metrics_port"),
@@ -156,22 +159,23 @@ enum gz_err alarm_watch_open(const struct alarm_watch_options *o, struct alarm_w
     if (w == NULL) return GZ_MEMORY;
     w->o = *o;
     TRY(path_join(folder, ALARM_NOTE_FILE, w->note_path, sizeof w->note_path));
-    TRY(alarm_file_open(folder));
+    TRY(alarm_persistence_start(folder));
     disk_space_watch_path("folder", config_text(o->config, "folder"));
     if (pair_is_configured(o->config)) disk_space_watch_path("shared_folder", folder);
-    for (const char *const *key = o->places; key != NULL && *key != NULL; key++)
+    for (const char *const *key = o->data_path_settings; key != NULL && *key != NULL; key++)
         disk_space_watch_path(*key, config_text(o->config, *key));
     (void)update_metrics_and_alarm_timers(
-        w); /* Run once now, before any request or record can arrive. */
+        w); /* Update the alarms once now, before any request or record can arrive. */
     /* An active/standby pair has already opened the metrics port. */
     if (!pair_is_configured(o->config))
         TRY(alarm_watch_open_metrics(o->process, o->config, &w->metrics));
     TRY(worker_start(update_metrics_and_alarm_timers, w, &w->ticking));
     TRY(worker_start(run_process_alarm_probe, w, &w->probing));
-    if (o->far_places != NULL) TRY(worker_start(measure_backup_disk_space, w, &w->measuring));
-    if (o->neighbour_url != NULL && o->neighbour_url[0] != 0) {
+    if (o->backup_path_settings != NULL)
+        TRY(worker_start(measure_backup_disk_space, w, &w->measuring));
+    if (o->relayed_url != NULL && o->relayed_url[0] != 0) {
         TRY(http_client_new(&w->http));
-        TRY(worker_start(relay_node_or_witness_alarms, w, &w->relaying));
+        TRY(worker_start(fetch_alarms_of_node_or_witness, w, &w->relaying));
     }
     *out = w;
     w = NULL;
@@ -188,7 +192,7 @@ void alarm_watch_close(struct alarm_watch **w)
     worker_stop(&(*w)->ticking);
     http_client_free(&(*w)->http);
     disk_space_unwatch_all();
-    alarm_file_retry_save();
+    alarm_persistence_retry_save();
     free(*w);
     *w = NULL;
 }

@@ -1,5 +1,5 @@
-/* Runs a process's alarms: the timer and probe threads, the alarm files in its folder, the relay of
- * alarms from its neighbour (its own node or witness), and GET /metrics. Each process has one. */
+/* Runs one process's alarm handling: threads that check alarm conditions, the files that store
+ * alarms, and GET /metrics. It also relays the alarms of the organisation's own node or witness. */
 #pragma once
 #include "host/config.h"
 
@@ -15,21 +15,27 @@
         .sentence = "仅供测试：原因消除多久以后告警结束"                          \
     }
 
-enum { ALARM_GRACE_MS = 4000 /* lets another process restart without an alarm */ };
+enum {
+    ALARM_GRACE_MS = 4000 /* how long a condition must last before its alarm is raised, so that
+                             another process can restart */
+};
 
 struct alarm_watch_options {
-    const char          *process; /* The name in start-up errors, such as "bank". */
-    /* Must have the setting `folder` and the alarm settings, and outlive the watch. */
+    const char          *process; /* The process's name in start-up errors, such as "bank". */
+    /* The configuration. It must have the setting `folder` and the alarm settings, and outlive the
+     * alarm_watch. */
     const struct config *config;
-    /* Settings that name more data paths to watch for free space. NULL-terminated, or NULL. */
-    const char *const   *places;
+    /* The names of further settings whose data paths are watched for free space. NULL-terminated,
+     * or NULL. */
+    const char *const   *data_path_settings;
     /* Settings that name backup paths to watch for free space. A full backup disk does not stop the
      * intake of evidence. */
-    const char *const   *far_places;
+    const char *const   *backup_path_settings;
     /* The process whose alarms are relayed ("node" or "witness"), and its URL, which is "" or NULL
      * if there is none. */
-    const char          *neighbour, *neighbour_url;
-    /* Operators' notes on alarms may arrive as files (api/operation/alarm_control.h). */
+    const char          *relayed_process, *relayed_url;
+    /* True if operators may acknowledge alarms by leaving a note in a file
+     * (api/operation/alarm_control.h). */
     bool                 takes_note_files;
     void                *ctx;
     void (*probe)(void *ctx); /* Called every second, on its own thread. */
@@ -45,6 +51,6 @@ struct http_server;
 enum gz_err alarm_watch_open_metrics(const char *process, const struct config *c,
                                      struct http_server **out);
 
-/* Returns true if the condition has held on every call for at least `ms`. The caller keeps
+/* Returns true if the condition has held on every call for at least `duration_ms`. The caller keeps
  * *since_ms between calls; it starts at 0. */
-bool alarm_condition_has_lasted(bool holds, int64_t ms, int64_t *since_ms);
+bool alarm_condition_has_lasted(bool is_true_now, int64_t duration_ms, int64_t *since_ms);

@@ -1,7 +1,7 @@
 /* Defines and reads the backup settings in the configuration file of a bank or court platform. */
 #pragma once
 #include "process/process_config.h"
-#include "vault/envelope.h"
+#include "vault/encrypted_envelope.h"
 
 enum { BACKUP_KEEP_MAX = 1000 };
 
@@ -32,15 +32,15 @@ enum { BACKUP_KEEP_MAX = 1000 };
         .preset = "14", .sentence = "backup_folder 中保留的最新备份数量"                 \
     }
 
-/* Reads the public keys that can decrypt backups from the setting named `row`, such as
- * `backup_keys`. The caller sets the vault in *out. Returns GZ_MALFORMED with an error line in
- * *why. */
-enum gz_err backup_read_keys(const struct config *c, const char *row,
-                             struct envelope_recipients *out, struct buf *why);
+/* Reads the public keys for which backups are encrypted from the setting named `setting`, such as
+ * `backup_keys`. The caller must then set the vault field of *out. Returns GZ_MALFORMED with an
+ * error line in *why. */
+enum gz_err backup_read_public_keys(const struct config *c, const char *setting,
+                                    struct envelope_recipients *out, struct buf *why);
 
 struct backup_settings {
-    struct envelope_recipients readers;
-    int                        daily_minute;
+    struct envelope_recipients decryption_public_keys;
+    int                        start_minute_of_day;
 };
 /* Reads the backup keys and the daily backup time. Returns GZ_MALFORMED with an error line in
  * *why. */

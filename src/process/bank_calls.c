@@ -13,10 +13,10 @@ static bool is_base_url(struct bytes url)
 }
 
 static enum gz_err open_api_decryption_key(struct bank_calls *c, const char *path,
-                                           const char *owner)
+                                           const char *organisation)
 {
     DEFER(signer_free) struct signer *pair = NULL;
-    TRY(signer_open(path, SUITE_GM, KEY_SEAL, bytes_str(owner), &pair));
+    TRY(signer_open(path, SUITE_GM, KEY_SEAL, bytes_str(organisation), &pair));
     c->seal_public_key = *signer_key(pair);
     return unwrap_key_open(path, &c->seal_key);
 }
@@ -41,11 +41,11 @@ enum gz_err bank_calls_open(struct bank_calls *c, const struct config *config, s
     DEFER(buf_fini) struct buf why = {0};
     TRY(process_say("bank", "签名接口 (calls_port)", bank_signed_api_configure(c, config, &why),
                     &why));
-    const struct caller_gate_options o = {pool, c->page.url, pair_state_folder(config),
-                                          process_is_set(config, "sandbox")};
+    const struct api_admission_options o = {pool, c->page.url, pair_state_folder(config),
+                                            process_is_set(config, "sandbox")};
     c->page.pool = pool;
-    return process_say("bank", "无法读取接入方 (callers)", caller_gate_open(&o, &c->page.gate),
-                       &why);
+    return process_say("bank", "无法读取接入方 (callers)",
+                       api_admission_open(&o, &c->page.authenticator), &why);
 }
 
 enum gz_err bank_calls_listen(struct bank_calls *c, const struct config *config,
@@ -53,8 +53,9 @@ enum gz_err bank_calls_listen(struct bank_calls *c, const struct config *config,
 {
     const uint16_t port = (uint16_t)config_integer(config, "calls_port");
     if (port == 0) return GZ_OK;
-    c->port = (struct signed_listener){
-        site, c->page.gate, config_text(config, "calls_gateway_header"), .seal_key = c->seal_key};
+    c->port = (struct signed_listener){site, c->page.authenticator,
+                                       config_text(config, "calls_gateway_header"),
+                                       .decryption_key = c->seal_key};
     TRY(process_say("bank", "签名接口的端口不可用：端口须空闲 (calls_port)",
                     signed_listener_open(&c->port, port, &c->server), &(struct buf){0}));
     log_line(LOG_INFO, "bank", "signed port open port=%u", port);
@@ -64,6 +65,6 @@ enum gz_err bank_calls_listen(struct bank_calls *c, const struct config *config,
 void bank_calls_close(struct bank_calls *c)
 {
     http_server_close(&c->server);
-    caller_gate_close(&c->page.gate);
+    api_admission_close(&c->page.authenticator);
     unwrap_key_close(&c->seal_key);
 }

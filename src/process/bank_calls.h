@@ -1,19 +1,21 @@
-/* The bank's listener for signed API calls, and the page on which its callers are managed. */
+/* The bank's HTTP listener for signed API calls from other systems, and the web page on which staff
+ * manage those callers. */
 #pragma once
-#include "api/evidence/signed_listener.h"
-#include "api/people/callers_page.h"
+#include "api/evidence/signed_api_listener.h"
+#include "api/people/api_callers_page.h"
 #include "host/config.h"
 
 struct bank_calls {
-    struct callers_page    page;
+    struct api_callers_page_context page;
     /* Decrypts data that callers encrypt for the bank; NULL if it is not configured. */
-    struct unwrap_key     *seal_key;
-    struct key             seal_public_key;
-    struct signed_listener port;
-    struct http_server    *server;
+    struct unwrap_key              *seal_key;
+    struct key                      seal_public_key;
+    struct signed_listener          port;
+    struct http_server             *server;
 };
 
-/* Checks the API listener's settings and reads its key. After an error, *why names the setting. */
+/* Checks the settings of the listener for signed API calls, and reads the key that decrypts
+ * callers' data. After an error, *why names the wrong setting. */
 enum gz_err bank_signed_api_configure(struct bank_calls *c, const struct config *config,
                                       struct buf *why);
 /* Checks the API listener's settings, reads its key, and loads the permitted callers. */

@@ -1,8 +1,8 @@
 /* The bank's local socket, which routes each command to the part of the process that serves it. */
 #pragma once
-#include "api/command_gate.h"
+#include "api/command_socket_auth.h"
 #include "api/evidence/control_routes.h"
-#include "api/operation/drill_route.h"
+#include "api/operation/emergency_drill_route.h"
 #include "process/bank_operation.h"
 #include "process/bank_robots.h"
 #include "process/process_audit.h"
@@ -11,15 +11,15 @@
 /* The parts of the bank process that serve local commands. The caller sets every field except
  * `gate`, and they must all outlive the server. */
 struct bank_commands {
-    const struct bank         *bank;
-    struct control_site       *control;
-    struct bank_litigation    *litigation;
-    struct process_audit      *audit;
-    struct bank_robots        *robots;
-    struct process_backup     *backup;
-    struct bank_operation     *operation;
-    struct drill_route_context drills;
-    struct command_gate        gate;
+    const struct bank                   *bank;
+    struct control_site                 *control;
+    struct bank_litigation              *litigation;
+    struct process_audit                *audit;
+    struct bank_robots                  *robots;
+    struct process_backup               *backup;
+    struct bank_operation               *operation;
+    struct emergency_drill_route_context drills;
+    struct command_auth_middleware       gate;
 };
 /* Opens the bank's local command socket. Explains errors on standard error. */
 enum gz_err bank_commands_listen(struct bank_commands *c, const struct config *config,

@@ -4,12 +4,12 @@
 
 #include "base/refusal.h"
 #include "host/host.h"
-#include "jobs/record_delivery_job.h"
+#include "jobs/court_record_delivery_job.h"
 #include "process/process_config.h"
 
 enum { CALL_THREADS = 2 };
 
-/* --- Keys ------------------------------------------------------------------------------------- */
+/* --- Loading the keys for calls to and from the court platform -------------------------------- */
 
 static enum gz_err read_public_keys_from_setting(const struct config *config, const char *name,
                                                  enum key_purpose purpose, struct key *keys,
@@ -33,8 +33,8 @@ static void copy_receipt_keys_from_genesis(const struct genesis *g, struct court
             c->receipt_keys[c->receipt_keys_n++] = g->rows[i].receipt;
 }
 
-enum gz_err bank_court_read_keys(const struct config *config, const struct genesis *g,
-                                 struct court *c, struct buf *why)
+enum gz_err bank_read_court_public_keys(const struct config *config, const struct genesis *g,
+                                        struct court *c, struct buf *why)
 {
     const size_t before = why->n;
     if (read_public_keys_from_setting(config, "court_http_keys", KEY_HTTP, c->http_keys,
@@ -54,10 +54,11 @@ enum gz_err bank_court_read_keys(const struct config *config, const struct genes
     return why->n == before ? GZ_OK : GZ_MALFORMED;
 }
 
-static enum gz_err open_court_keys(const struct config *config, const struct bank *bank,
-                                   const struct genesis *g, struct bank_court *out, struct buf *why)
+static enum gz_err load_keys_for_court_api(const struct config *config, const struct bank *bank,
+                                           const struct genesis *g, struct bank_court *out,
+                                           struct buf *why)
 {
-    TRY(bank_court_read_keys(config, g, &out->court, why));
+    TRY(bank_read_court_public_keys(config, g, &out->court, why));
     const enum gz_err e = signer_open(config_text(config, "court_key"), bank->suite, KEY_HTTP,
                                       bank->organisation, &out->signer);
     if (e != GZ_OK) return refuse(why, e, "court_key 不可用：须是本套件的私钥，权限 0600");
@@ -80,13 +81,13 @@ static enum gz_err open_court_callback_listener(const struct config *config, str
                                    .routes_n = COUNT_OF(routes)};
     if (o.port == 0) return GZ_OK;
     out->site.court = &out->court;
-    out->site.base = config_text(config, "court_call_base");
+    out->site.base_url = config_text(config, "court_call_base");
     out->site.pool = pool;
     const enum gz_err e = http_server_open(&o, &out->server);
     return e == GZ_OK ? e : refuse(why, e, "回调端口不可用 (court_call_port)");
 }
 
-/* --- Opening and closing ---------------------------------------------------------------------- */
+/* --- Opening and closing the connection to the court platform --------------------------------- */
 
 enum gz_err bank_court_open(const struct config *config, const struct bank *bank,
                             const struct genesis *genesis, struct litigation_pool *suits,
@@ -94,7 +95,7 @@ enum gz_err bank_court_open(const struct config *config, const struct bank *bank
 {
     const char *url = config_text(config, "court_url"), *base = config_text(config, "court_base");
     if (url[0] == 0) return GZ_OK;
-    TRY(open_court_keys(config, bank, genesis, out, why));
+    TRY(load_keys_for_court_api(config, bank, genesis, out, why));
     out->suits = suits;
     out->court.url = url;
     out->court.base = base[0] == 0 ? url : base;

@@ -3,7 +3,7 @@
 #include "host/file.h"
 #include "process/pair_config.h"
 
-static void handed_in(void *ctx)
+static void wake_batch_intake_job(void *ctx)
 {
     const struct bank_intake *i = ctx;
     job_wake(i->job);
@@ -16,10 +16,13 @@ enum gz_err bank_intake_open(const struct config *config, const struct bank *ban
     TRY(JOB_OPEN(upload_job, bank, &out->job, .root = out->folder, .ctx = ctx,
                  .recorded = recorded));
     TRY(job_open(&cut_deliveries_job, bank, NULL, &out->settling));
-    out->page =
-        (struct intake_page){.bank = bank, .root = out->folder, .ctx = out, .handed_in = handed_in};
-    intake_page_init(&out->page);
-    out->strays = (struct unmatched_page){bank, out->strays.files_in_minute, ctx, recorded};
+    out->page = (struct batch_upload_page_context){.bank = bank,
+                                                   .upload_root = out->folder,
+                                                   .ctx = out,
+                                                   .on_upload_submitted = wake_batch_intake_job};
+    batch_upload_page_init(&out->page);
+    out->strays =
+        (struct unmatched_records_page_context){bank, out->strays.files_in_minute, ctx, recorded};
     return JOB_OPEN(unmatched_records_job, bank, &out->looking,
                     .files_in_minute = out->strays.files_in_minute,
                     .done = config_text(config, "inbox_done"));
@@ -28,8 +31,8 @@ enum gz_err bank_intake_open(const struct config *config, const struct bank *ban
 void bank_intake_add_pages(struct bank_intake *i, struct pages *pages)
 {
     pages_add(pages, &i->page, intake_page_routes, intake_page_routes_n);
-    pages_add(pages, &i->strays, stray_page_routes, stray_page_routes_n);
-    pages_add_upload(pages, &i->page, &intake_page_upload);
+    pages_add(pages, &i->strays, unmatched_page_routes, unmatched_page_routes_n);
+    pages_add_upload_endpoint(pages, &i->page, &intake_page_upload);
 }
 
 void bank_intake_close(struct bank_intake *i)

@@ -1,20 +1,21 @@
 /* The part of the bank process that accepts batch files in the web UI and tracks the outcome of
  * every submitted file. */
 #pragma once
-#include "api/evidence/intake_page.h"
-#include "api/evidence/unmatched_page.h"
-#include "jobs/intake_jobs.h"
+#include "api/evidence/batch_upload_page.h"
+#include "api/evidence/unmatched_records_page.h"
+#include "jobs/batch_import_jobs.h"
 #include "process/pages.h"
 #include "process/process_config.h"
 
 struct bank_intake {
     /* Holds uploaded files until they are read. */
-    char                  folder[PROCESS_PATH_MAX + 16];
-    struct job           *job, *settling;
-    struct intake_page    page;
-    struct job           *looking;
-    /* The page for records that match no loan. Set its files_in_minute before bank_intake_open. */
-    struct unmatched_page strays;
+    char                                  folder[PROCESS_PATH_MAX + 16];
+    struct job                           *job, *settling;
+    struct batch_upload_page_context      page;
+    struct job                           *looking;
+    /* The page for records that match no loan. The caller sets its field files_in_minute before
+     * calling bank_intake_open. */
+    struct unmatched_records_page_context strays;
 };
 
 /* Starts the intake of batch files. Call this before opening any other intake channel, because it

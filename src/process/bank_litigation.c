@@ -11,7 +11,7 @@
 #include "host/file.h"
 #include "host/host.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 #include "process/process_config.h"
 #include "process/reminder_ways.h"
 #include "robot/flow_library.h"
@@ -25,7 +25,8 @@ static enum gz_err read_seal_service_token(const char *path, struct buf *out, st
     return buf_add_str(why, "seal_token_file 无法读取：文件内容须为签章服务提供的令牌，且仅一行\n");
 }
 
-enum gz_err bank_seal_service_open(const struct config *config, struct sealing *s, struct buf *why)
+enum gz_err bank_seal_service_open(const struct config *config, struct official_seal_config *s,
+                                   struct buf *why)
 {
     DEFER(buf_fini) struct buf of_roots = {0};
     const char  *url = config_text(config, "seal_url"), *roots = config_text(config, "seal_roots");
@@ -36,7 +37,7 @@ enum gz_err bank_seal_service_open(const struct config *config, struct sealing *
         TRY(buf_add_str(why, "seal_url 须以 http:// 开头（经本机网关），"
                              "并在 seal_roots 写明印章证书的根证书\n"));
     s->url = url;
-    s->within_ms = (unsigned)config_integer(config, "seal_within");
+    s->timeout_ms = (unsigned)config_integer(config, "seal_within");
     TRY(read_seal_service_token(config_text(config, "seal_token_file"), &s->token, why));
     if (signature_roots_open(roots, &s->roots, &of_roots) != GZ_OK) {
         TRY(buf_add_str(why, "seal_roots 须是印章证书的根证书（文件或目录）："));
@@ -45,16 +46,16 @@ enum gz_err bank_seal_service_open(const struct config *config, struct sealing *
     return why->n == before ? GZ_OK : GZ_MALFORMED;
 }
 
-void bank_seal_service_close(struct sealing *s)
+void bank_seal_service_close(struct official_seal_config *s)
 {
     signature_roots_close(&s->roots);
     wiped_buf_fini(&s->token);
 }
 
-/* Fills the in-memory lists before the first page request. With very many loans, the screening job
- * does the rest. Errors are ignored, because they must not stop the intake of evidence, and that
- * job will meet and report them. */
-static void fill_list_caches(const struct suits_page *page)
+/* Fills the caches of the deadline list and the suit list before the first page request. With very
+ * many loans, the background job that screens loans fills in the rest. Errors are ignored here,
+ * because they must not stop the intake of evidence; that job will report them. */
+static void fill_deadline_and_suit_list_caches(const struct litigation_pages_context *page)
 {
     enum { COUNT_MS = 5000 };
     bool has_more;
@@ -65,24 +66,25 @@ static void fill_list_caches(const struct suits_page *page)
 
 /* Screening and deadline calculation always run. The in-memory suit list, the search index and OCR
  * are needed only with a web UI. */
-static enum gz_err start_litigation_jobs(const struct config *config, const struct litigation *l,
-                                         struct bank_litigation *x)
+static enum gz_err start_litigation_jobs(const struct config             *config,
+                                         const struct litigation_context *l,
+                                         struct bank_litigation          *x)
 {
-    TRY(scan_batches_new(x->site.pool, &x->seals.piles));
-    x->sealing.piles = x->seals.piles;
+    TRY(scan_batch_queue_new(x->site.pool, &x->seals.scan_batches));
+    x->sealing.scan_batches = x->seals.scan_batches;
     const bool has_pages = config_integer(config, "pages_port") != 0;
     if (has_pages) TRY(suit_list_cache_new(l->bank, &x->page.board));
-    if (has_pages) TRY(review_queue_new(x->page.board, &x->page.reviews));
+    if (has_pages) TRY(review_queue_new(x->page.board, &x->page.review_queue));
     TRY(deadline_cache_new(l->bank, &x->page.days));
-    fill_list_caches(&x->page);
-    TRY(JOB_OPEN(screening_job, l->bank, &x->job, .litigation = *l, .board = x->page.board,
+    fill_deadline_and_suit_list_caches(&x->page);
+    TRY(JOB_OPEN(screening_job, l->bank, &x->job, .litigation = *l, .suit_list = x->page.board,
                  .days = x->page.days));
     if (!has_pages) return GZ_OK;
     TRY(job_open(&loan_index_job, l->bank, NULL, &x->index));
     return JOB_OPEN(recognition_job, l->bank, &x->reader, .litigation = *l,
                     .engine = config_text(config, "recognition"),
-                    .rules = config_text(config, "recognition_rules"), .piles = x->seals.piles,
-                    .halt = &x->page.halt);
+                    .rules = config_text(config, "recognition_rules"),
+                    .piles = x->seals.scan_batches, .halt = &x->page.ocr_stall);
 }
 
 /* Logs unknown fields in the settings file. They are only warnings, so that existing files keep
@@ -103,7 +105,7 @@ static enum gz_err load_suit_settings(const char *path, const struct bank *bank,
     if (path[0] != 0) TRY(suit_settings_read(path, &file, why));
     if (path[0] != 0) TRY(warn_of_unknown_fields(path, file));
     DB_SESSION(db, bank->pool);
-    TRY(suit_settings_warn_unknown_loans(file, bank, db));
+    TRY(suit_settings_warn_of_unknown_loans(file, bank, db));
     const enum gz_err e = settings_shelf_open(bank, db, file, out);
     if (e == GZ_CORRUPT) (void)buf_add_str(why, "网页上保存的设置无法打开：请从备份恢复数据库\n");
     return e;
@@ -114,13 +116,13 @@ enum gz_err bank_litigation_open(const struct config *config, const struct bank 
                                  struct buf *why)
 {
     const char *path = config_text(config, "suits");
-    (void)pthread_mutex_init(&out->site.turn, NULL);
+    (void)pthread_mutex_init(&out->site.lock, NULL);
     out->page.bank = bank;
     out->page.site = &out->site;
-    record_counts_cache_init(&out->page.figures);
+    record_counts_cache_init(&out->page.record_counts);
     response_cache_init(&out->page.answers);
-    ocr_stall_reason_init(&out->page.halt);
-    seal_page_init(&out->seals, &out->page);
+    ocr_stall_reason_init(&out->page.ocr_stall);
+    stamping_page_init(&out->seals, &out->page);
     TRY(load_suit_settings(path, bank, &out->shelf, why));
     const bool has_settings =
         path[0] != 0 || settings_version_number(settings_shelf_now(out->shelf)) > 0;
@@ -128,16 +130,16 @@ enum gz_err bank_litigation_open(const struct config *config, const struct bank 
     TRY(bank_seal_service_open(config, &out->sealing, why));
     DEFER(buf_fini) struct buf defects = {0};
     (void)!flow_library_open(config_text(config, "flows"), &out->flows, &defects);
-    const struct litigation l = {.bank = bank,
-                                 .shelf = out->shelf,
-                                 .terms = out->flows == NULL ? NULL
-                                                             : flow_library_suit_terms(out->flows),
-                                 .sealing = &out->sealing,
-                                 .has_court = config_text(config, "court_url")[0] != 0,
-                                 .delivers_records = process_is_set(config, "deliver_records"),
-                                 .ctx = ctx,
-                                 .recorded = recorded};
-    const enum gz_err       e = litigation_pool_new(&l, &out->site.pool, why);
+    const struct litigation_context l = {
+        .bank = bank,
+        .settings_store = out->shelf,
+        .terms = out->flows == NULL ? NULL : flow_library_suit_vocabulary(out->flows),
+        .sealing = &out->sealing,
+        .has_court = config_text(config, "court_url")[0] != 0,
+        .delivers_records = process_is_set(config, "deliver_records"),
+        .ctx = ctx,
+        .on_new_records = recorded};
+    const enum gz_err e = litigation_pool_new(&l, &out->site.pool, why);
     if (e == GZ_OK) return start_litigation_jobs(config, &l, out);
     if (has_settings || e != GZ_MISSING) return e;
     /* Missing fonts only disable suits, because a bank that only records evidence needs none. */
@@ -148,13 +150,13 @@ enum gz_err bank_litigation_open(const struct config *config, const struct bank 
 enum gz_err bank_litigation_remind(const struct config *config, struct bank_litigation *l,
                                    struct buf *why)
 {
-    TRY(reminder_channels_read_config(config, &l->ways, why));
-    if (!reminder_channels_exist(&l->ways)) return GZ_OK;
+    TRY(reminder_channels_read_config(config, &l->channels, why));
+    if (!reminder_channels_are_configured(&l->channels)) return GZ_OK;
     if (l->page.days == NULL)
         return refuse(why, GZ_MISSING, "本机无法办理诉讼，因此无期限可提醒：原因见上一行日志");
     l->page.has_reminders = true;
-    const struct reminder_context r = {l->page.bank, l->page.days, &l->ways, l,
-                                       .house = bank_litigation_house};
+    const struct staff_reminder_context r = {l->page.bank, l->page.days, &l->channels, l,
+                                             .bank_name_of_unit = bank_litigation_house};
     return JOB_OPEN(reminder_job, l->page.bank, &l->reminders, .reminding = r);
 }
 
@@ -164,9 +166,10 @@ struct bytes bank_litigation_house(void *l, struct bytes unit)
     struct bytes  found = {0};
     JSON_EACH(row, json_object_get(settings, "branches")) {
         const struct bytes lender = json_member_bytes(row, "lender");
-        const bool         is_his = unit.n > 0 && (bytes_ends(lender, unit) ||
-                                           bytes_eq(json_member_bytes(row, "sub_branch"), unit));
-        if (lender.n > 0 && (found.n == 0 || is_his)) found = lender;
+        const bool         matches_unit =
+            unit.n > 0 &&
+            (bytes_ends(lender, unit) || bytes_eq(json_member_bytes(row, "sub_branch"), unit));
+        if (lender.n > 0 && (found.n == 0 || matches_unit)) found = lender;
     }
     return found.n == 0 ? BYTES_LIT("银行工作台") : found;
 }
@@ -174,20 +177,20 @@ struct bytes bank_litigation_house(void *l, struct bytes unit)
 void bank_litigation_close(struct bank_litigation *l)
 {
     job_close(&l->reminders);
-    reminder_channels_fini(&l->ways);
+    reminder_channels_fini(&l->channels);
     job_close(&l->index);
     job_close(&l->reader);
-    seal_page_fini(&l->seals);
+    stamping_page_fini(&l->seals);
     litigation_pool_free(&l->site.pool);
     bank_seal_service_close(&l->sealing);
     job_close(&l->job);
-    review_queue_free(&l->page.reviews);
+    review_queue_free(&l->page.review_queue);
     suit_list_cache_free(&l->page.board);
     deadline_cache_free(&l->page.days);
     flow_library_close(&l->flows);
     settings_shelf_close(&l->shelf);
-    record_counts_cache_fini(&l->page.figures);
+    record_counts_cache_fini(&l->page.record_counts);
     response_cache_fini(&l->page.answers);
-    ocr_stall_reason_fini(&l->page.halt);
+    ocr_stall_reason_fini(&l->page.ocr_stall);
     *l = (struct bank_litigation){0};
 }

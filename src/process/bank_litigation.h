@@ -1,36 +1,37 @@
 /* The litigation part of the bank process. It is active if the bank has suit settings, or a web UI
  * in which to enter them. */
 #pragma once
-#include "api/litigation/suit/seal_page.h"
-#include "api/litigation/suits_page.h"
-#include "app/litigation/filing/seal_service.h"
+#include "api/litigation/suit/document_stamping_page.h"
+#include "api/litigation/suit_list_page.h"
+#include "app/litigation/filing/electronic_seal_client.h"
 #include "app/litigation/settings_shelf.h"
 #include "host/config.h"
 #include "jobs/litigation_jobs.h"
-#include "store/people/account.h"
+#include "store/people/user_account.h"
 
 struct bank_litigation {
-    struct case_site         site;
-    struct suits_page        page;
-    struct sealing           sealing;
-    struct seal_page         seals;
+    struct case_site                site;
+    struct litigation_pages_context page;
+    struct official_seal_config     sealing;
+    struct stamping_page_context    seals;
     /* The job that screens loans; NULL if suits are not configured. */
-    struct job              *job;
-    /* The OCR job. It is NULL without suits or without a web UI, in which staff confirm its
-     * results. */
-    struct job              *reader;
+    struct job                     *job;
+    /* The OCR job. It is NULL if suits are not configured or there is no web UI, which staff need
+     * to confirm its results. */
+    struct job                     *reader;
     /* The job that builds the loan search index; NULL without suits or without a web UI. */
-    struct job              *index;
-    struct reminder_channels ways;
-    struct job              *reminders; /* NULL if neither mail nor chat is configured. */
-    struct settings_shelf   *shelf;
-    /* The RPA robots' scripts, needed only for their table of suit terms; NULL if they are
-     * invalid. */
-    struct flow_library     *flows;
+    struct job                     *index;
+    struct reminder_channels        channels;
+    struct job                     *reminders; /* NULL if neither mail nor chat is configured. */
+    struct settings_shelf          *shelf;
+    /* The RPA robots' scripts. They are loaded here only because they define terms that suits use.
+     * NULL if they are invalid. */
+    struct flow_library            *flows;
 };
 
-/* Starts litigation. Without suit settings and without a web UI, suit commands only report that
- * suits are not configured. After an error, *why names the wrong setting or the missing font. */
+/* Starts the part of the bank process that handles lawsuits. If there are neither suit settings nor
+ * a web UI, its commands only report that suits are not configured. After an error, *why names the
+ * wrong setting or the missing font. */
 enum gz_err  bank_litigation_open(const struct config *config, const struct bank *bank, void *ctx,
                                   void (*recorded)(void *ctx), struct bank_litigation *out,
                                   struct buf *why);
@@ -43,5 +44,6 @@ void         bank_litigation_close(struct bank_litigation *l);
 
 /* Reads the settings for putting the bank's seal on documents. *s must be zeroed, and must be
  * closed even after an error. After GZ_MALFORMED, *why has a line for each error. */
-enum gz_err bank_seal_service_open(const struct config *config, struct sealing *s, struct buf *why);
-void        bank_seal_service_close(struct sealing *s); /* Use with DEFER. */
+enum gz_err bank_seal_service_open(const struct config *config, struct official_seal_config *s,
+                                   struct buf *why);
+void        bank_seal_service_close(struct official_seal_config *s); /* Use with DEFER. */

@@ -1,30 +1,30 @@
 #include "process/bank_litigation_pages.h"
 
-#include "api/litigation/lists/filing_batch_pages.h"
-#include "api/litigation/lists/handover_page.h"
-#include "api/litigation/lists/after_restore_page.h"
-#include "api/litigation/lists/review_page.h"
-#include "api/litigation/lists/today_page.h"
-#include "api/litigation/loan/disclosure_page.h"
-#include "api/litigation/loan/loans_page.h"
-#include "api/litigation/loan/notices_page.h"
-#include "api/litigation/loan/scan_page.h"
-#include "api/litigation/loan/settlements_page.h"
-#include "api/litigation/progress/progress_page.h"
+#include "api/litigation/lists/filed_suits_page.h"
+#include "api/litigation/lists/suit_handover_page.h"
+#include "api/litigation/lists/restore_followup_page.h"
+#include "api/litigation/lists/suit_draft_review_page.h"
+#include "api/litigation/lists/today_dashboard_page.h"
+#include "api/litigation/loan/personal_data_access_routes.h"
+#include "api/litigation/loan/loan_records_page.h"
+#include "api/litigation/loan/debtor_letters_page.h"
+#include "api/litigation/loan/ocr_review_page.h"
+#include "api/litigation/loan/repayment_settlements_page.h"
+#include "api/litigation/progress/suit_progress_page.h"
 #include "api/litigation/progress/deadline_page.h"
 #include "api/litigation/progress/decided_suit_page.h"
-#include "api/litigation/report/enforcement_page.h"
-#include "api/litigation/report/fees_page.h"
+#include "api/litigation/report/enforcement_cases_page.h"
+#include "api/litigation/report/court_fees_page.h"
 #include "api/litigation/report/recoveries_page.h"
-#include "api/litigation/report/reports_page.h"
+#include "api/litigation/report/suit_statistics_page.h"
 #include "api/litigation/suit/motion_page.h"
-#include "api/litigation/suit/settings_page.h"
+#include "api/litigation/suit/litigation_settings_page.h"
 #include "api/litigation/suit/suit_page.h"
 
 void bank_litigation_add_pages(struct bank_litigation *l, struct pages *pages)
 {
-    pages->accounts =
-        (struct accounts_page){.board = l->page.board, .days = l->page.days, .shelf = l->shelf};
+    pages->accounts = (struct accounts_page_context){
+        .suit_cache = l->page.board, .deadlines = l->page.days, .settings = l->shelf};
     pages_add(pages, &l->page, suits_page_routes, suits_page_routes_n);
     pages_add(pages, &l->site, suit_page_routes, suit_page_routes_n);
     pages_add(pages, &l->page, disclosure_page_routes, disclosure_page_routes_n);
@@ -34,9 +34,9 @@ void bank_litigation_add_pages(struct bank_litigation *l, struct pages *pages)
     pages_add(pages, &l->site, settings_page_routes, settings_page_routes_n);
     pages_add(pages, &l->page, today_routes, today_routes_n);
     pages_add(pages, &l->page, handover_routes, handover_routes_n);
-    pages_add(pages, &l->page, board_routes, board_routes_n);
+    pages_add(pages, &l->page, filing_batch_routes, filing_batch_routes_n);
     pages_add(pages, &l->page, deadline_page_routes, deadline_page_routes_n);
-    pages_add(pages, &l->page, course_page_routes, course_page_routes_n);
+    pages_add(pages, &l->page, progress_page_routes, progress_page_routes_n);
     pages_add(pages, &l->page, motion_routes, motion_routes_n);
     pages_add(pages, &l->page, decided_suit_page_routes, decided_suit_page_routes_n);
     pages_add(pages, &l->page, fees_page_routes, fees_page_routes_n);
@@ -47,6 +47,6 @@ void bank_litigation_add_pages(struct bank_litigation *l, struct pages *pages)
     pages_add(pages, &l->page, restored_routes, restored_routes_n);
     pages_add(pages, &l->page, scan_routes, scan_routes_n);
     pages_add(pages, &l->seals, seal_routes, seal_routes_n);
-    pages_add_upload(pages, &l->page, &withdrawal_upload);
-    pages_add_upload(pages, &l->page, &amendment_upload);
+    pages_add_upload_endpoint(pages, &l->page, &withdrawal_upload);
+    pages_add_upload_endpoint(pages, &l->page, &amendment_upload);
 }

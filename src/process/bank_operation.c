@@ -1,6 +1,6 @@
 #include "process/bank_operation.h"
 
-#include "api/operation/exit_export_route.h"
+#include "api/operation/shutdown_evidence_export.h"
 #include "app/procedure/complaint_channels.h"
 #include "app/record/intake_closed.h"
 #include "jobs/alarm_message_job.h"
@@ -13,7 +13,7 @@ enum gz_err bank_operation_recall_exit(struct db_pool *pool)
     struct procedure_row plan;
     DB_SESSION(db, pool);
     const enum gz_err e = procedure_row_of_exit(db, &plan);
-    if (e == GZ_OK && plan.state >= EXIT_SHUT) intake_close_permanently();
+    if (e == GZ_OK && plan.state >= EXIT_SHUT) stop_accepting_records_permanently();
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
@@ -22,9 +22,9 @@ static enum gz_err open_compliance_procedure_pages(const struct config    *confi
                                                    struct bank_operation *o)
 {
     o->procedures = (struct procedure_route_context){
-        l->page.bank, {l, bank_litigation_house}, .ctx = o->ctx, .recorded = o->recorded};
+        l->page.bank, {l, bank_litigation_house}, .ctx = o->ctx, .on_recorded = o->recorded};
     for (size_t i = 0; i < config_count(config, "call_list"); i++)
-        TRY(buf_add_all(&o->procedures.call_list, i > 0 ? "\n" : "",
+        TRY(buf_add_all(&o->procedures.incident_call_list, i > 0 ? "\n" : "",
                         config_text_at(config, "call_list", i)));
     complaint_address_set(config_text(config, "complaint_address"));
     pages_add(pages, &o->procedures, procedure_page_routes, procedure_page_routes_n);
@@ -33,10 +33,10 @@ static enum gz_err open_compliance_procedure_pages(const struct config    *confi
 
 void bank_operation_add_phone(struct bank_operation *o, struct page_site *phone)
 {
-    phone->parts[phone->parts_n++] =
-        (struct page_routes){&o->procedures, procedure_phone_routes_n, procedure_phone_routes};
-    phone->parts[phone->parts_n++] =
-        (struct page_routes){&o->procedures, exit_package_routes_n, exit_package_routes};
+    phone->route_lists[phone->route_lists_n++] =
+        (struct page_route_list){&o->procedures, procedure_phone_routes_n, procedure_phone_routes};
+    phone->route_lists[phone->route_lists_n++] =
+        (struct page_route_list){&o->procedures, exit_package_routes_n, exit_package_routes};
 }
 
 static enum gz_err start_monitoring_jobs(const struct config          *config,
@@ -47,8 +47,8 @@ static enum gz_err start_monitoring_jobs(const struct config          *config,
                  .fund_least_yuan = config_integer(config, "fund_least"), .ctx = o->ctx,
                  .reconciliations = o->reconciliations));
     TRY(JOB_OPEN(procedure_timer_job, bank, &o->timing, o->ctx, o->recorded));
-    if (reminder_channels_exist(&l->ways))
-        TRY(JOB_OPEN(alarm_message_job, bank, &o->telling, l->ways, bank->folder));
+    if (reminder_channels_are_configured(&l->channels))
+        TRY(JOB_OPEN(alarm_message_job, bank, &o->telling, l->channels, bank->folder));
     if (!process_is_set(config, "daily_report")) return GZ_OK;
     return JOB_OPEN(report_job, bank, &o->reporting, o->ctx, o->recorded);
 }
@@ -57,14 +57,15 @@ enum gz_err bank_operation_open(const struct config *config, struct bank_litigat
                                 struct pages *pages, struct bank_operation *out)
 {
     DEFER(buf_fini) struct buf why = {0};
-    TRY(process_say("bank", "到期日不可用 (expires)", expiry_check_config(config, &why), &why));
+    TRY(process_say("bank", "到期日不可用 (expires)", expiry_check_expires_setting(config, &why),
+                    &why));
     out->about.config = config;
     out->about.bank = l->page.bank;
     TRY(process_say("bank", "声明书不可用 (declaration)", about_page_open(&out->about, &why),
                     &why));
     pages_add(pages, &out->about, about_page_routes, about_page_routes_n);
     TRY(expiry_watch_open(config, &out->expiries));
-    out->page.has_messages = reminder_channels_exist(&l->ways);
+    out->page.has_notifications = reminder_channels_are_configured(&l->channels);
     pages_add(pages, &out->page, alarms_page_routes, alarms_page_routes_n);
     TRY(open_compliance_procedure_pages(config, l, pages, out));
     return start_monitoring_jobs(config, l, out);
@@ -79,6 +80,6 @@ void bank_operation_close(struct bank_operation *o)
     job_close(&o->timing);
     job_close(&o->reporting);
     expiry_watch_close(&o->expiries);
-    buf_fini(&o->procedures.call_list);
+    buf_fini(&o->procedures.incident_call_list);
     about_page_close(&o->about);
 }

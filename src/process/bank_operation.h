@@ -1,9 +1,9 @@
 /* The monitoring part of the bank process: indicators, the alarms page, alarm messages and the
  * daily report. */
 #pragma once
-#include "api/operation/about_page.h"
+#include "api/operation/about_and_compliance_pages.h"
 #include "api/operation/alarms_page.h"
-#include "api/operation/procedure_routes.h"
+#include "api/operation/compliance_procedure_routes.h"
 #include "jobs/monitoring_jobs.h"
 #include "process/bank_litigation.h"
 #include "process/expiry_watch.h"
@@ -12,10 +12,11 @@
 struct bank_operation {
     struct expiry_watch           *expiries;
     struct job                    *measuring, *timing, *telling, *reporting;
-    struct alarms_page             page;
+    struct alarms_page_context     page;
     struct procedure_route_context procedures;
-    struct about_page              about; /* Set its `audit` before bank_operation_open. */
-    /* The caller sets ctx, `recorded` and `reconciliations` before bank_operation_open. */
+    /* The "about" page. The caller sets about.audit before calling bank_operation_open. */
+    struct about_page              about;
+    /* The context for the callbacks below. The caller sets all three before bank_operation_open. */
     void                          *ctx;
     void (*recorded)(void *ctx);
     void (*reconciliations)(void *ctx, struct reconcile_memory *out);
@@ -26,6 +27,6 @@ enum gz_err bank_operation_open(const struct config *config, struct bank_litigat
                                 struct pages *pages, struct bank_operation *out);
 void        bank_operation_close(struct bank_operation *o);
 void        bank_operation_add_phone(struct bank_operation *o, struct page_site *phone);
-/* Closes intake if the bank has ended the service (`guzheng exit`). Call this before any batch file
- * is read. */
+/* Stops accepting new records if the bank has shut down the service for good (`guzheng exit`). Call
+ * this before any batch file is read. */
 enum gz_err bank_operation_recall_exit(struct db_pool *pool);

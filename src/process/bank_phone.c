@@ -40,14 +40,14 @@ const char *customer_address_config_error(const struct config *config)
     return NULL;
 }
 
-bool customers_share_staff_gateway(const struct config *config)
+bool customers_and_staff_share_gateway(const struct config *config)
 {
     return config_integer(config, "pages_port") != 0 && !customers_have_own_port(config) &&
            is_https(config_text(config, "pages_url"));
 }
 
 enum gz_err bank_phone_open(const struct config *config, const struct bank *bank,
-                            struct page_house house, struct bank_phone *out)
+                            struct page_house name_lookup, struct bank_phone *out)
 {
     const char *defect = customer_address_config_error(config);
     const char *url =
@@ -55,39 +55,39 @@ enum gz_err bank_phone_open(const struct config *config, const struct bank *bank
     if (defect != NULL) return process_say("bank", defect, GZ_MALFORMED, &(struct buf){0});
     TRY(job_open(&person_index_job, bank, NULL, &out->job));
     if (config_integer(config, "pages_port") == 0) return GZ_OK;
-    phone_site_init(&out->site, bank);
+    customer_app_context_init(&out->site, bank);
     out->pages = (struct page_site){
-        .door = AT_PHONE,
+        .listener = AT_CUSTOMER_PAGES,
         .prefix = "/phone/api/",
-        .cookie = "phone_session",
+        .cookie_name = "phone_session",
         .form_max = DEPOSIT_SEALED_MAX + PAGE_BODY_MAX,
-        .form_too_large = "文件不能超过 20 MB。请截图，或者分成几份。",
+        .form_too_large_message = "文件不能超过 20 MB。请截图，或者分成几份。",
         .is_https = is_https(url),
-        .takes_only_tickets = strcmp(config_text(config, "phone_passwords"), "false") == 0,
-        .house = house,
+        .is_ticket_sign_in_only = strcmp(config_text(config, "phone_passwords"), "false") == 0,
+        .house = name_lookup,
         .pool = bank->pool,
-        .people = phone_site_authenticator(&out->site),
-        .parts_n = 2,
-        .parts = {{&out->site, phone_routes_n, phone_routes},
-                  {&out->privacy, privacy_phone_routes_n, privacy_phone_routes}}};
+        .authenticator = customer_app_authenticator(&out->site),
+        .route_lists_n = 2,
+        .route_lists = {{&out->site, phone_routes_n, phone_routes},
+                        {&out->privacy, privacy_phone_routes_n, privacy_phone_routes}}};
     return GZ_OK;
 }
 
 enum gz_err bank_phone_open_pages(struct bank_phone *p, struct pages *pages,
                                   const struct pages_owner *owner, const struct config *config)
 {
-    if (customers_share_staff_gateway(config))
+    if (customers_and_staff_share_gateway(config))
         log_line(LOG_WARNING, "bank",
                  "customers share the staff's listener: set customer_port and customer_url");
     if (!customers_have_own_port(config)) {
         pages->phone = &p->pages;
-        return pages_open(pages, owner, config);
+        return pages_start_web_server(pages, owner, config);
     }
     pages->customer_url = config_text(config, "customer_url");
-    TRY(pages_open(pages, owner, config));
+    TRY(pages_start_web_server(pages, owner, config));
     p->listener = (struct public_listener){.paths = PUBLIC_PATHS("/phone"),
-                                           .site = &p->pages,
-                                           .open = &pages->public,
+                                           .app_api = &p->pages,
+                                           .public_pages = &pages->public,
                                            .about = &pages->staff};
     return public_listener_open(&p->listener, "bank",
                                 (uint16_t)config_integer(config, "customer_port"));
@@ -99,19 +99,19 @@ enum gz_err bank_phone_open_messages(const struct config *config, const struct b
     const char      *url = config_text(config, "app_url"), *base = config_text(config, "app_base");
     const struct buf none = {0};
     if (url[0] != 0) {
-        if (!bank_phone_is_app_url(url))
+        if (!is_http_url_without_trailing_slash(url))
             return process_say("bank", "app_url " APP_URL_ADVICE, GZ_MALFORMED, &none);
         TRY(process_say("bank", "app_key 不可用：须是本套件的私钥，权限 0600",
                         signer_open(config_text(config, "app_key"), bank->suite, KEY_HTTP,
                                     bank->organisation, &p->signer),
                         &none));
     }
-    return JOB_OPEN(customer_reminder_job, bank, &p->messages, .shelf = p->site.shelf,
+    return JOB_OPEN(customer_reminder_job, bank, &p->messages, .settings_store = p->site.shelf,
                     .webhook = {url, base[0] == 0 ? url : base, p->signer, NULL},
-                    .look_every_ms = config_integer(config, "app_look_every"));
+                    .scan_interval_ms = config_integer(config, "app_look_every"));
 }
 
-bool bank_phone_is_app_url(const char *url)
+bool is_http_url_without_trailing_slash(const char *url)
 {
     return bytes_starts(bytes_str(url), BYTES_LIT("http://")) && url[strlen(url) - 1] != '/';
 }

@@ -2,18 +2,18 @@
  * keeps the index from persons to their loans. Customers have their own listener at customer_port.
  * Without that setting they share the staff's listener. */
 #pragma once
-#include "api/people/phone_site.h"
-#include "api/people/privacy_pages.h"
+#include "api/people/customer_app_routes.h"
+#include "api/people/consent_and_privacy_pages.h"
 #include "host/config.h"
-#include "jobs/customer_jobs.h"
+#include "jobs/customer_service_jobs.h"
 #include "process/pages.h"
-#include "process/public_listener.h"
+#include "process/public_web_listener.h"
 
 struct bank_phone {
-    struct privacy_pages privacy; /* The privacy pages, for both customers and staff. */
-    struct page_site     pages;
-    struct phone_site    site;
-    struct job          *job;
+    struct privacy_pages        privacy; /* The privacy pages, for both customers and staff. */
+    struct page_site            pages;
+    struct customer_app_context site;
+    struct job                 *job;
 
     struct signer *signer; /* Signs messages to the bank's app. */
     struct job    *messages;
@@ -21,9 +21,10 @@ struct bank_phone {
     struct public_listener listener;
 };
 
-/* Prepares the customers' phone pages. `house` provides the bank's name for them. */
+/* Prepares the pages that customers use in the bank's phone app. name_lookup provides the bank's
+ * name for those pages. */
 enum gz_err bank_phone_open(const struct config *config, const struct bank *bank,
-                            struct page_house house, struct bank_phone *out);
+                            struct page_house name_lookup, struct bank_phone *out);
 void        bank_phone_close(struct bank_phone *p);
 
 /* Opens the staff's web listener, and a separate one for customers if customer_port is set. */
@@ -34,11 +35,11 @@ enum gz_err bank_phone_open_pages(struct bank_phone *p, struct pages *pages,
 const char *customer_address_config_error(const struct config *config);
 /* Whether customers and staff share one listener behind an HTTPS gateway, so that everybody who can
  * reach /phone can also reach the staff's sign-in page. */
-bool        customers_share_staff_gateway(const struct config *config);
+bool        customers_and_staff_share_gateway(const struct config *config);
 
-/* Starts the job that sends messages to customers through the bank's app. Set p->site.shelf first.
- * A wrong setting is explained on standard error. */
+/* Starts the job that sends messages to customers through the bank's app. The caller must first set
+ * the suit settings store, p->site.shelf. A wrong setting is explained on standard error. */
 enum gz_err bank_phone_open_messages(const struct config *config, const struct bank *bank,
                                      struct bank_phone *p);
-bool        bank_phone_is_app_url(const char *url);
+bool        is_http_url_without_trailing_slash(const char *url);
 #define APP_URL_ADVICE "须以 http:// 开头，末尾不带 /：请填写本机网关的地址"

@@ -1,12 +1,12 @@
 #include "process/bank_robots.h"
 
-#include "api/robot/motion_task.h"
-#include "app/litigation/deadline/new_business_stop.h"
+#include "api/robot/motion_filing_robot_task.h"
+#include "app/litigation/deadline/new_business_suspension.h"
 #include "host/host.h"
 
 enum { ROBOT_THREADS = 4 };
 
-static void wake_robot_result_jobs(void *ctx)
+static void wake_jobs_that_use_robot_results(void *ctx)
 {
     struct bank_robots *r = ctx;
     job_wake(r->job);
@@ -19,17 +19,18 @@ static enum gz_err start_robot_result_merge_job(const struct config *config, voi
                                                 struct buf *why)
 {
     TRY(fonts_open(NULL, &r->fonts, why));
-    struct paper_reader   reader = {.engine = config_text(config, "recognition"),
-                                    .rules = config_text(config, "recognition_rules")};
-    struct gather_context g = {
-        .office = r->site.office, .fonts = r->fonts, .ctx = ctx, .recorded = recorded};
-    return JOB_OPEN(robot_results_job, g.office.bank, &r->job, .gathering = g, .reader = reader);
+    struct paper_reader             reader = {.engine = config_text(config, "recognition"),
+                                              .rules = config_text(config, "recognition_rules")};
+    struct result_gathering_context g = {
+        .task_context = r->site.office, .fonts = r->fonts, .ctx = ctx, .on_recorded = recorded};
+    return JOB_OPEN(robot_results_job, g.task_context.bank, &r->job, .gathering = g,
+                    .reader = reader);
 }
 
 /* Starts the job that has RPA robots collect data about overdue loans, if robot_collect_at is
  * set. */
-static enum gz_err start_overdue_loan_data_job(const struct config *config, struct bank_robots *r,
-                                               struct buf *why)
+static enum gz_err start_robot_data_collection_job(const struct config *config,
+                                                   struct bank_robots *r, struct buf *why)
 {
     const struct bytes from = bytes_str(config_text(config, "robot_collect_at"));
     if (from.n == 0) return GZ_OK;
@@ -40,55 +41,55 @@ static enum gz_err start_overdue_loan_data_job(const struct config *config, stru
 }
 
 static enum gz_err check_robot_task_allowed_for_loan(const struct robot_task_context *o,
-                                                     int64_t matter_id, const char **refused)
+                                                     int64_t matter_id, const char **refusal_reason)
 {
-    const struct bank_robots                    *r = o->ctx;
-    DEFER(litigation_release) struct litigation *l = NULL;
-    DEFER(buf_fini) struct buf                   why = {0};
-    int64_t                                      since_s;
-    bool                                         is_held;
+    const struct bank_robots                                    *r = o->ctx;
+    DEFER(litigation_context_release) struct litigation_context *l = NULL;
+    DEFER(buf_fini) struct buf                                   why = {0};
+    int64_t                                                      since_s;
+    bool                                                         is_held;
     TRY(new_business_stopped_since(o->db, &since_s));
     if (since_s == 0 || r->litigations == NULL) return GZ_OK;
-    TRY(litigation_acquire(r->litigations, &l, &why));
-    TRY(new_business_stop_blocks_loan(l, matter_id, clock_now(), &is_held));
-    if (is_held) *refused = BUSINESS_STOP_REFUSAL;
+    TRY(litigation_context_acquire(r->litigations, &l, &why));
+    TRY(new_business_suspension_blocks_loan(l, matter_id, clock_now(), &is_held));
+    if (is_held) *refusal_reason = BUSINESS_STOP_REFUSAL;
     return GZ_OK;
 }
 
 enum gz_err bank_robots_open(const struct config *config, const struct bank *bank, void *ctx,
                              void (*recorded)(void *ctx), struct bank_robots *out, struct buf *why)
 {
-    (void)pthread_mutex_init(&out->site.turn, NULL);
-    (void)pthread_mutex_init(&out->page.turn, NULL);
+    (void)pthread_mutex_init(&out->site.lock, NULL);
+    (void)pthread_mutex_init(&out->page.lock, NULL);
     TRY(flow_library_open(config_text(config, "flows"), &out->flows, why));
-    out->site.office = (struct robot_task_context){.bank = bank, .flows = out->flows};
+    out->site.office = (struct robot_task_context){.bank = bank, .scripts = out->flows};
     TRY(start_robot_result_merge_job(config, ctx, recorded, out, why));
     TRY(JOB_OPEN(court_website_job, bank, &out->sites, .office = out->site.office,
-                 .look_every_ms = config_integer(config, "site_read_every")));
+                 .poll_interval_ms = config_integer(config, "site_read_every")));
     out->site.office.ctx = out;
-    out->site.office.admit = check_robot_task_allowed_for_loan;
-    TRY(start_overdue_loan_data_job(config, out, why));
-    out->site.office.ended = wake_robot_result_jobs;
-    out->page.office = out->site.office;
+    out->site.office.check_may_collect = check_robot_task_allowed_for_loan;
+    TRY(start_robot_data_collection_job(config, out, why));
+    out->site.office.on_task_ended = wake_jobs_that_use_robot_results;
+    out->page.task_context = out->site.office;
     return JOB_OPEN(robot_expiry_job, bank, &out->expiry,
                     .files_days = (int)config_integer(config, "robot_files_days"));
 }
 
 void bank_robots_set_suits(struct bank_robots *r, struct case_site *suits)
 {
-    suits->robots = (struct motion_robot_callbacks){&r->site.office, motion_task_check_possible,
-                                                    motion_task_create};
-    r->site.door = (struct website_filing){.office = &r->site.office,
-                                           .suits = suits->pool,
-                                           .has_interface = suits->court != NULL,
-                                           .ctx = suits->ctx,
-                                           .filed = suits->filed};
+    suits->robots = (struct motion_robot_callbacks){&r->site.office, motion_robot_check_can_file,
+                                                    motion_robot_task_create};
+    r->site.door = (struct website_filing_context){.task_context = &r->site.office,
+                                                   .suits = suits->pool,
+                                                   .has_filing_api = suits->court != NULL,
+                                                   .ctx = suits->ctx,
+                                                   .on_filed = suits->filed};
 }
 
 enum gz_err bank_robots_listen(struct bank_robots *r, const struct config *config)
 {
     static const struct http_route routes[] = {
-        {"POST", "/control/robots", robot_handle_robot_socket, ROBOT_BODY_MAX}};
+        {"POST", "/control/robots", robot_handle_robot_socket_request, ROBOT_BODY_MAX}};
     const struct http_options o = {.socket_path = config_text(config, "robot_socket"),
                                    .is_for_group = true,
                                    .threads = ROBOT_THREADS,

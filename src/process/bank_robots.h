@@ -1,17 +1,18 @@
 /* The part of the bank process that gives tasks to RPA robots. */
 #pragma once
-#include "api/litigation/case_route.h"
-#include "api/robot/collected_data_page.h"
-#include "api/robot/robot_route.h"
-#include "api/robot/robots_page.h"
+#include "api/litigation/suit_commands.h"
+#include "api/robot/scraped_loan_data_page.h"
+#include "api/robot/robot_control_commands.h"
+#include "api/robot/robot_monitoring_page.h"
 #include "host/config.h"
 #include "jobs/robot_jobs.h"
 
 struct bank_robots {
-    struct litigation_pool *litigations; /* Set before bank_robots_open. May be NULL. */
+    /* Access to the suits; may be NULL. Set before bank_robots_open. */
+    struct litigation_pool *litigations;
 
     struct robot_route_context site;
-    struct robots_page         page;
+    struct robot_page_context  page;
     struct flow_library       *flows;
     struct job                *expiry;
     struct http_server        *server;
@@ -25,8 +26,8 @@ struct bank_robots {
  * Invalid robot scripts (flows) make this fail, with their errors in *why. */
 enum gz_err bank_robots_open(const struct config *config, const struct bank *bank, void *ctx,
                              void (*recorded)(void *ctx), struct bank_robots *out, struct buf *why);
-/* Enables filing through courts' websites. Call after opening litigation and the link to the court
- * platform. */
+/* Lets RPA robots file suits through courts' websites. Call after bank_litigation_open and
+ * bank_court_open. */
 void        bank_robots_set_suits(struct bank_robots *r, struct case_site *suits);
 /* Opens robot_socket, if it is configured. This local socket accepts only robot requests, and
  * serves robots that run as another user. */

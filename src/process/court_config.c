@@ -144,29 +144,30 @@ const struct config_row court_config[] = {
 };
 const size_t court_config_n = COUNT_OF(court_config);
 
-static enum gz_err read_admitted_key(const struct config *m, struct admitted_filer *out)
+static enum gz_err read_http_signing_key_setting(const struct config       *key_setting,
+                                                 struct admitted_filer_key *out)
 {
-    struct http_key *k = &out->key;
-    char             id[2 * KEY_ID_SIZE + 1];
-    TRY(key_decode(bytes_str(config_text(m, "key")), &k->key));
+    struct http_signing_key *k = &out->key;
+    char                     id[2 * KEY_ID_SIZE + 1];
+    TRY(key_decode(bytes_str(config_text(key_setting, "key")), &k->key));
     if (k->key.purpose != KEY_HTTP) return GZ_MALFORMED;
-    TRY(date_decode(bytes_str(config_text(m, "first_day")), &k->first));
-    TRY(date_decode(bytes_str(config_text(m, "last_day")), &k->last));
+    TRY(date_decode(bytes_str(config_text(key_setting, "first_day")), &k->valid_from));
+    TRY(date_decode(bytes_str(config_text(key_setting, "last_day")), &k->valid_until));
     text_to_hex(BYTES_OF(k->key.id), id);
     (void)snprintf(out->keyid, sizeof out->keyid, "%s+%s", k->key.name, id);
     return GZ_OK;
 }
 
-enum gz_err court_read_admitted_filer(const struct config *m, struct admitted_filer *out)
+enum gz_err court_read_admitted_filer(const struct config *m, struct admitted_filer_key *out)
 {
-    TRY(read_admitted_key(m, out));
-    out->call_back = config_text(m, "call_back");
-    out->call_back_by = config_text(m, "call_back_by");
-    if (out->call_back_by[0] == 0) out->call_back_by = out->call_back;
+    TRY(read_http_signing_key_setting(m, out));
+    out->callback_url = config_text(m, "call_back");
+    out->callback_send_url = config_text(m, "call_back_by");
+    if (out->callback_send_url[0] == 0) out->callback_send_url = out->callback_url;
     return GZ_OK;
 }
 
-enum gz_err court_read_admitted_filers(const struct config *c, struct admitted_filer **list,
+enum gz_err court_read_admitted_filers(const struct config *c, struct admitted_filer_key **list,
                                        size_t *n, struct buf *why)
 {
     *n = config_count(c, "filers");
@@ -191,59 +192,60 @@ static bool is_empty_or_valid_web_url(const char *text)
             text_is_plain(url) && strpbrk(text, " \"\\#") == NULL);
 }
 
-/* Whether the organisation is an admitted filer. A filer must not be an identity service too, or a
- * plaintiff could issue sign-in tickets and act as its own defendants. */
+/* Whether the court has admitted the organisation to file suits. Such an organisation must not also
+ * be the service that verifies defendants' identities, or a plaintiff could sign in as its own
+ * defendants. */
 static bool is_admitted_filer(const struct config *c, const char *organisation)
 {
-    struct admitted_filer filer;
+    struct admitted_filer_key filer;
     for (size_t i = 0; i < config_count(c, "filers"); i++)
-        if (read_admitted_key(config_map_at(c, "filers", i), &filer) == GZ_OK &&
+        if (read_http_signing_key_setting(config_map_at(c, "filers", i), &filer) == GZ_OK &&
             strcmp(filer.key.key.name, organisation) == 0)
             return true;
     return false;
 }
 
-struct config_defect court_read_party_sign_in_settings(const struct config          *c,
-                                                       struct identity_service_keys *out)
+struct config_error court_read_defendant_portal_settings(const struct config           *c,
+                                                         struct identity_provider_keys *out)
 {
     static const char *const addresses[] = {"party_url", "identity_url"};
     const bool               has_port = config_integer(c, "party_port") != 0;
     out->n = config_count(c, "identity_keys");
     for (size_t i = 0; i < COUNT_OF(addresses); i++)
         if (!is_empty_or_valid_web_url(config_text(c, addresses[i])))
-            return (struct config_defect){
+            return (struct config_error){
                 addresses[i], "须是以 https:// 或 http:// 开头的网址，不含空格、中文和 #：请改正"};
     if (has_port != (config_text(c, "party_url")[0] != 0))
-        return (struct config_defect){has_port ? "party_port" : "party_url",
-                                      "party_port 与 party_url 须同时填写：请补上另一项"};
+        return (struct config_error){has_port ? "party_port" : "party_url",
+                                     "party_port 与 party_url 须同时填写：请补上另一项"};
     if (config_text(c, "identity_url")[0] != 0 && out->n == 0)
-        return (struct config_defect){"identity_url",
-                                      "缺少 identity_keys：请填写身份核验服务的公钥"};
+        return (struct config_error){"identity_url",
+                                     "缺少 identity_keys：请填写身份核验服务的公钥"};
     for (size_t i = 0; i < out->n; i++) {
-        if (read_admitted_key(config_map_at(c, "identity_keys", i), &out->list[i]) != GZ_OK)
-            return (struct config_defect){
+        if (read_http_signing_key_setting(config_map_at(c, "identity_keys", i),
+                                          &out->public_keys[i]) != GZ_OK)
+            return (struct config_error){
                 "identity_keys",
                 "公钥须是 keygen --purpose http 的输出，日期须如 2026-12-31：请改正"};
-        if (is_admitted_filer(c, out->list[i].key.key.name))
-            return (struct config_defect){"identity_keys",
-                                          "申请人不能兼任身份核验服务：请使用该服务自己的公钥"};
+        if (is_admitted_filer(c, out->public_keys[i].key.key.name))
+            return (struct config_error){"identity_keys",
+                                         "申请人不能兼任身份核验服务：请使用该服务自己的公钥"};
     }
-    return (struct config_defect){0};
+    return (struct config_error){0};
 }
 
 /* Returns the URL of /verify on the host of `url`, or NULL if `url` is empty or invalid. */
-static json_t *verify_page_url_on_same_host(const char *url)
+static json_t *build_verify_page_url(const char *url)
 {
     if (url[0] == 0 || !is_empty_or_valid_web_url(url)) return NULL;
     const char *host = strchr(url, '/') + 2;
     return json_sprintf("%.*s/verify", (int)(host + strcspn(host, "/?") - url), url);
 }
 
-json_t *court_member_directory_json(const struct config *c)
+json_t *court_member_names_and_verify_url_json(const struct config *c)
 {
-    json_t *names = json_object(),
-           *page = verify_page_url_on_same_host(config_text(c, "party_url"));
-    if (page == NULL) page = verify_page_url_on_same_host(config_text(c, "pages_url"));
+    json_t *names = json_object(), *page = build_verify_page_url(config_text(c, "party_url"));
+    if (page == NULL) page = build_verify_page_url(config_text(c, "pages_url"));
     for (size_t i = 0; i < config_count(c, "member_names"); i++) {
         const struct config *member = config_map_at(c, "member_names", i);
         (void)json_object_set_new(names, config_text(member, "organisation"),

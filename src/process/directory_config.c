@@ -12,8 +12,8 @@ enum gz_err ldap_config_read(const struct config *c, struct staff_ldap_config *o
 {
     const size_t before = defects->n, n = config_count(c, "ldap_url");
     *out = (struct staff_ldap_config){
-        .settings = {.roots = config_text(c, "ldap_roots"),
-                     .bind_name = config_text(c, "ldap_bind_name"),
+        .settings = {.root_certs_file = config_text(c, "ldap_roots"),
+                     .bind_name_pattern = config_text(c, "ldap_bind_name"),
                      .search_base = config_text(c, "ldap_search_base"),
                      .search_filter = config_text(c, "ldap_search_filter"),
                      .search_user = config_text(c, "ldap_search_user"),
@@ -24,7 +24,7 @@ enum gz_err ldap_config_read(const struct config *c, struct staff_ldap_config *o
                      "ldap_url 须有 1 至 %d 个地址：请填写目录服务器，主备两台机器应相同\n",
                      DIRECTORY_SERVERS_MAX));
     for (size_t i = 0; i < n && i < DIRECTORY_SERVERS_MAX; i++)
-        if (ldap_server_decode(config_text_at(c, "ldap_url", i), &out->servers[i]) != GZ_OK)
+        if (ldap_server_parse_url(config_text_at(c, "ldap_url", i), &out->servers[i]) != GZ_OK)
             TRY(buf_addf(defects,
                          "ldap_url 第 %zu 项格式错误：请写成 ldaps://主机:636 或 ldap://主机:389\n",
                          i + 1));

@@ -5,7 +5,7 @@
 #include "base/beijing.h"
 #include "document/signature/signature_roots.h"
 #include "host/host.h"
-#include "host/metric.h"
+#include "host/metric_registry.h"
 #include "host/worker.h"
 #include "process/process_config.h"
 
@@ -30,13 +30,13 @@ const struct config_row expiry_fields[EXPIRY_FIELDS] = {
 };
 
 struct expiry_watch {
-    const struct config   *config;
-    bool                   is_at_court;
-    struct admitted_filers filers;
-    struct worker         *worker;
+    const struct config       *config;
+    bool                       is_at_court;
+    struct admitted_filer_keys filers;
+    struct worker             *worker;
 };
 
-static int64_t end_of_day_s(struct date day)
+static int64_t end_of_day_unix_time(struct date day)
 {
     return beijing_midnight(day).s + INT64_C(24) * 3600;
 }
@@ -53,43 +53,43 @@ static enum gz_err read_certificate_expiry_times(const char *path, struct certif
 
 /* Reads when one item of the setting `expires` ends. A certificate chain expires with its earliest
  * certificate. */
-static enum gz_err read_setting_expiry(const struct config *row, int64_t *end_s)
+static enum gz_err read_setting_expiry(const struct config *item, int64_t *end_s)
 {
-    const char             *until = config_text(row, "until");
-    const char             *path = config_text(row, "certificate");
+    const char             *until = config_text(item, "until");
+    const char             *path = config_text(item, "certificate");
     struct certificate_ends ends = {0};
     struct date             day;
     TRY(until[0] == 0 ? read_certificate_expiry_times(path, &ends)
                       : date_decode(bytes_str(until), &day));
-    *end_s = until[0] == 0 ? ends.first_s : end_of_day_s(day);
+    *end_s = until[0] == 0 ? ends.first_s : end_of_day_unix_time(day);
     return GZ_OK;
 }
 
 /* Whether an item of the setting `expires` has exactly one of `until` and `certificate`. The
  * certificate need not be readable, because a bank restored on another machine must start without
  * the gateway's certificate. */
-static bool has_date_xor_certificate(const struct config *row)
+static bool has_either_date_or_certificate(const struct config *expiry_setting)
 {
-    const struct bytes until = bytes_str(config_text(row, "until"));
+    const struct bytes until = bytes_str(config_text(expiry_setting, "until"));
     struct date        day;
-    if (config_text(row, "certificate")[0] != 0) return until.n == 0;
+    if (config_text(expiry_setting, "certificate")[0] != 0) return until.n == 0;
     return date_decode(until, &day) == GZ_OK;
 }
 
-enum gz_err expiry_check_config(const struct config *config, struct buf *why)
+enum gz_err expiry_check_expires_setting(const struct config *config, struct buf *why)
 {
     const size_t before = why->n;
     for (size_t i = 0; i < config_count(config, "expires"); i++) {
         const struct config *row = config_map_at(config, "expires", i);
-        const char          *what = config_text(row, "what");
-        if (!has_date_xor_certificate(row))
+        const char          *item_name = config_text(row, "what");
+        if (!has_either_date_or_certificate(row))
             TRY(buf_addf(why,
                          "expires 第 %zu 项：须写 until（如 2027-02-22）或 certificate，"
                          "二者选一\n",
                          i + 1));
         for (size_t k = 0; k < i; k++)
-            if (strcmp(config_text(config_map_at(config, "expires", k), "what"), what) == 0)
-                TRY(buf_addf(why, "expires 中 %s 重复：每项须使用不同的名称\n", what));
+            if (strcmp(config_text(config_map_at(config, "expires", k), "what"), item_name) == 0)
+                TRY(buf_addf(why, "expires 中 %s 重复：每项须使用不同的名称\n", item_name));
     }
     return why->n == before ? GZ_OK : GZ_MALFORMED;
 }
@@ -105,19 +105,19 @@ enum gz_err expiry_list_unreadable_certificates(const struct config *config, str
     return GZ_OK;
 }
 
-/* Sets the expiry metric for the root certificates in the setting `row`. The latest expiry counts,
- * because an old root is kept beside its successor. */
-static void set_root_certificate_expiry_metric(const struct config *config, const char *row,
+/* Sets the expiry metric for the root certificates in the setting `setting`. The latest expiry
+ * counts, because an old root is kept beside its successor. */
+static void set_root_certificate_expiry_metric(const struct config *config, const char *setting,
                                                int64_t now_s)
 {
     struct certificate_ends ends;
-    if (read_certificate_expiry_times(config_text(config, row), &ends) == GZ_OK)
-        metric_set(METRIC_EXPIRES, row, ends.last_s - now_s);
+    if (read_certificate_expiry_times(config_text(config, setting), &ends) == GZ_OK)
+        metric_set(METRIC_EXPIRES, setting, ends.last_s - now_s);
 }
 
 /* Sets the expiry metrics for the bank's setting `expires` and its root certificates. An unreadable
  * certificate in `expires` counts as expired. */
-static void set_bank_expiry_metrics(const struct config *config, int64_t now_s)
+static void set_configured_expiry_metrics(const struct config *config, int64_t now_s)
 {
     for (size_t i = 0; i < config_count(config, "expires"); i++) {
         const struct config *row = config_map_at(config, "expires", i);
@@ -131,16 +131,16 @@ static void set_bank_expiry_metrics(const struct config *config, int64_t now_s)
 
 /* Sets each filer's expiry metric from its longest-valid key. A filer whose keys have all expired
  * has left, and is not reported. */
-static void set_filer_key_expiry_metrics(struct admitted_filers filers, int64_t now_s)
+static void set_filer_key_expiry_metrics(struct admitted_filer_keys filers, int64_t now_s)
 {
-    for (const struct admitted_filer *a = filers.list; a < filers.list + filers.n; a++) {
-        struct date last = a->key.last;
-        for (const struct admitted_filer *b = filers.list; b < filers.list + filers.n; b++)
+    for (const struct admitted_filer_key *a = filers.list; a < filers.list + filers.n; a++) {
+        struct date last = a->key.valid_until;
+        for (const struct admitted_filer_key *b = filers.list; b < filers.list + filers.n; b++)
             if (strcmp(a->key.key.name, b->key.key.name) == 0 &&
-                date_to_days(b->key.last) > date_to_days(last))
-                last = b->key.last;
-        if (last.year < ENDLESS_YEAR && end_of_day_s(last) > now_s)
-            metric_set(METRIC_EXPIRES, a->key.key.name, end_of_day_s(last) - now_s);
+                date_to_days(b->key.valid_until) > date_to_days(last))
+                last = b->key.valid_until;
+        if (last.year < ENDLESS_YEAR && end_of_day_unix_time(last) > now_s)
+            metric_set(METRIC_EXPIRES, a->key.key.name, end_of_day_unix_time(last) - now_s);
         else metric_unset(METRIC_EXPIRES, a->key.key.name);
     }
 }
@@ -149,16 +149,16 @@ static int64_t update_all_expiry_metrics(void *ctx)
 {
     const struct expiry_watch *w = ctx;
     if (w->is_at_court) set_filer_key_expiry_metrics(w->filers, clock_now().s);
-    else set_bank_expiry_metrics(w->config, clock_now().s);
+    else set_configured_expiry_metrics(w->config, clock_now().s);
     set_root_certificate_expiry_metric(w->config, "message_roots", clock_now().s);
     return EXPIRY_POLL_MS;
 }
 
-static enum gz_err start_expiry_watch(struct expiry_watch of, struct expiry_watch **out)
+static enum gz_err start_expiry_watch(struct expiry_watch initial, struct expiry_watch **out)
 {
     DEFER(expiry_watch_close) struct expiry_watch *w = malloc(sizeof *w);
     if (w == NULL) return GZ_MEMORY;
-    *w = of;
+    *w = initial;
     TRY(worker_start(update_all_expiry_metrics, w, &w->worker));
     *out = w;
     w = NULL;
@@ -170,9 +170,9 @@ enum gz_err expiry_watch_open(const struct config *bank, struct expiry_watch **o
     return start_expiry_watch((struct expiry_watch){.config = bank}, out);
 }
 
-enum gz_err expiry_watch_open_for_filer_keys(const struct config   *court,
-                                             struct admitted_filers filers,
-                                             struct expiry_watch  **out)
+enum gz_err expiry_watch_open_for_filer_keys(const struct config       *court,
+                                             struct admitted_filer_keys filers,
+                                             struct expiry_watch      **out)
 {
     return start_expiry_watch(
         (struct expiry_watch){.config = court, .is_at_court = true, .filers = filers}, out);

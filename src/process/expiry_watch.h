@@ -1,8 +1,9 @@
-/* Measures the indicator expires_seconds (docs/reference/alarms.md). It covers the dates and
- * certificates in the setting `expires`, the root certificates for timestamps, seals and
- * messages, and the filers' keys at the court platform. */
+/* Updates the metric expires_seconds, the time left until something expires
+ * (docs/reference/alarms.md). It covers the dates and certificates in the setting `expires`, the
+ * root certificates for timestamps, seals and messages, and the keys of the organisations that file
+ * with the court platform. */
 #pragma once
-#include "app/court/admitted_filers.h"
+#include "app/court/admitted_filer_keys.h"
 #include "host/config.h"
 
 enum { EXPIRIES_MAX = 32, EXPIRY_FIELDS = 3 };
@@ -15,15 +16,15 @@ extern const struct config_row expiry_fields[EXPIRY_FIELDS];
     }
 
 /* Checks the setting `expires`. After GZ_MALFORMED, *why has a line for each error. */
-enum gz_err expiry_check_config(const struct config *config, struct buf *why);
+enum gz_err expiry_check_expires_setting(const struct config *config, struct buf *why);
 /* Adds a line to *why for each certificate in `expires` that cannot be read now. */
 enum gz_err expiry_list_unreadable_certificates(const struct config *config, struct buf *why);
 
-/* The watch rereads certificates every minute, so a renewed one needs no restart. The configuration
- * and filer list must outlive the watch. */
+/* Monitors expiry dates. It rereads certificates every minute, so a renewed one needs no restart.
+ * The configuration and the list of admitted filers must outlive it. */
 struct expiry_watch;
 enum gz_err expiry_watch_open(const struct config *bank, struct expiry_watch **out);
-enum gz_err expiry_watch_open_for_filer_keys(const struct config   *court,
-                                             struct admitted_filers filers,
-                                             struct expiry_watch  **out);
+enum gz_err expiry_watch_open_for_filer_keys(const struct config       *court,
+                                             struct admitted_filer_keys filers,
+                                             struct expiry_watch      **out);
 void        expiry_watch_close(struct expiry_watch **w); /* Use with DEFER. */

@@ -1,4 +1,4 @@
-/* The setting node_url, which the bank and the platform share. */
+/* The setting node_url (the chain nodes' URLs), which both the bank and the court platform have. */
 #pragma once
 #include "host/config.h"
 #include "witness/node_choice.h"

@@ -6,16 +6,16 @@
 
 #include "host/alarm.h"
 #include "host/host.h"
-#include "host/metric.h"
+#include "host/metric_registry.h"
 #include "host/worker.h"
 #include "process/alarm_watch.h"
 #include "process/process.h"
 
 enum {
-    LOOK_MS = 500,
+    POLL_INTERVAL_MS = 500,
     START_AGAIN_S = 1,
-    /* How long the database may wait for its standby before an alarm is raised. An unresponsive or
-     * new primary briefly looks like such a wait. */
+    /* How long the primary database may wait for its standby before an alarm is raised. The delay
+     * avoids false alarms, because an unresponsive or new primary briefly seems to be waiting. */
     WAITS_GRACE_MS = 10 * 1000,
 };
 
@@ -23,37 +23,38 @@ static int64_t probe_database_server(void *ctx)
 {
     (void)ctx;
     outage_probe_database();
-    return LOOK_MS;
+    return POLL_INTERVAL_MS;
 }
 
 static void log_database_state_change(const struct db_server_health *before,
                                       const struct db_server_health *now)
 {
     if (now->state == before->state && strcmp(now->primary, before->primary) == 0) return;
-    if (now->state == DB_SERVER_WELL)
+    if (now->state == DB_SERVER_HEALTHY)
         log_line(LOG_INFO, "database", "takes writes primary=%s", now->primary);
     else
         log_line(LOG_WARNING, "database", "takes no writes state=%s primary=%s cause=%s",
                  outage_state_name(now->state), now->primary,
-                 now->state == DB_SERVER_AWAY ? now->cause : "");
+                 now->state == DB_SERVER_UNREACHABLE ? now->cause : "");
 }
 
 /* Reports the database server's state in the log, metrics and alarms. This has its own thread,
  * because an unresponsive host blocks the probing thread. An outage shorter than the grace period
  * raises no alarm. */
-static int64_t report_server_health(void *ctx)
+static int64_t report_database_server_health(void *ctx)
 {
     struct outage_watch          *w = ctx;
     const struct db_server_health h = outage_database_health();
-    log_database_state_change(&w->told, &h);
-    w->told = h;
-    metric_set(METRIC_DATABASE_OUTAGE, "", h.for_ms / 1000);
-    alarm_set_if(ALARM_DATABASE_AWAY, "", h.state == DB_SERVER_AWAY && h.for_ms >= ALARM_GRACE_MS);
-    alarm_set_if(
-        ALARM_DATABASE_WAITS, "",
-        alarm_condition_has_lasted(h.state == DB_SERVER_WAITS, WAITS_GRACE_MS, &w->waits_ms));
-    alarm_set_if(ALARM_DATABASE_SET_BACK, "", h.state == DB_SERVER_SET_BACK);
-    return LOOK_MS;
+    log_database_state_change(&w->reported, &h);
+    w->reported = h;
+    metric_set(METRIC_DATABASE_OUTAGE, "", h.unhealthy_for_ms / 1000);
+    alarm_set_if(ALARM_DATABASE_AWAY, "",
+                 h.state == DB_SERVER_UNREACHABLE && h.unhealthy_for_ms >= ALARM_GRACE_MS);
+    alarm_set_if(ALARM_DATABASE_WAITS, "",
+                 alarm_condition_has_lasted(h.state == DB_SERVER_COMMIT_STALLED, WAITS_GRACE_MS,
+                                            &w->waits_ms));
+    alarm_set_if(ALARM_DATABASE_SET_BACK, "", h.state == DB_SERVER_LOST_COMMITS);
+    return POLL_INTERVAL_MS;
 }
 
 enum gz_err outage_watch_open(struct outage_watch *w, struct db_pool *pool)
@@ -61,7 +62,7 @@ enum gz_err outage_watch_open(struct outage_watch *w, struct db_pool *pool)
     TRY(outage_start_tracking(pool));
     if (!outage_is_followed()) return GZ_OK;
     TRY(worker_start(probe_database_server, NULL, &w->probing));
-    return worker_start(report_server_health, w, &w->telling);
+    return worker_start(report_database_server_health, w, &w->telling);
 }
 
 void outage_watch_close(struct outage_watch *w)
@@ -83,10 +84,10 @@ bool outage_watch_awaits(struct outage_watch *w, const struct config *config, en
 {
     if (e != GZ_BUSY || config_text(config, "database_url")[0] == 0 || !is_systemd_service())
         return false;
-    if (w->told.state != DB_SERVER_AWAY)
+    if (w->reported.state != DB_SERVER_UNREACHABLE)
         log_line(LOG_WARNING, "database", "the start waits for a primary: %.*s", (int)why->n,
                  (const char *)why->p);
-    w->told.state = DB_SERVER_AWAY;
+    w->reported.state = DB_SERVER_UNREACHABLE;
     if (process_is_ended_within(START_AGAIN_S)) return false;
     why->n = 0;
     return true;

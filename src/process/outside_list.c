@@ -15,15 +15,15 @@ static enum gz_err build_external_witness_policy(const struct config *config, co
     return buf_addf(text, "\nquorum %.*s\n", (int)strcspn(first, " \t"), first);
 }
 
-/* Checks the witness's URL and name. The name goes unescaped into signed notes and web pages, so it
- * must be plain. */
-static bool is_usable(const struct policy *p, size_t i)
+/* Whether an external witness has a valid URL and name. The name goes unescaped into signed notes
+ * and web pages, so only plain characters are allowed. */
+static bool is_valid_external_witness(const struct policy *p, size_t witness_index)
 {
     static const char plain[] =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-/_";
     const struct bytes http = BYTES_LIT("http://");
     struct bytes       url;
-    const struct key  *k = policy_witness(p, i, &url);
+    const struct key  *k = policy_witness(p, witness_index, &url);
     return bytes_starts(url, http) && url.n > http.n && url.p[url.n - 1] != '/' &&
            k->name[strspn(k->name, plain)] == 0;
 }
@@ -39,7 +39,7 @@ enum gz_err outside_list_read(const struct config *config, const struct key *log
     struct arena arena = {out->memory.p, 0, room};
     TRY(policy_decode(buf_bytes(&out->text), &arena, &out->policy, why));
     for (size_t i = 0; i < policy_count_witnesses(out->policy); i++)
-        if (!is_usable(out->policy, i)) return GZ_MALFORMED;
+        if (!is_valid_external_witness(out->policy, i)) return GZ_MALFORMED;
     return GZ_OK;
 }
 

@@ -1,44 +1,46 @@
 /* The web UI of a bank or the court platform: a separate listener that serves the static files and
  * their API. */
 #pragma once
-#include "api/consortium/open_pages.h"
-#include "api/page_files.h"
-#include "api/page_staff.h"
-#include "api/page_upload.h"
-#include "api/people/accounts_page.h"
+#include "api/consortium/public_pages_api.h"
+#include "api/embedded_web_files.h"
+#include "api/staff_authenticator.h"
+#include "api/streamed_upload.h"
+#include "api/people/staff_accounts_page.h"
 #include "host/config.h"
 
 enum { PAGES_THREADS = 16, PAGES_ROUTES = 8 };
 
 struct pages {
-    struct page_site  staff; /* Served at /api/. */
-    struct page_site *phone; /* Served at /phone/api/. Borrowed; may be NULL. */
-    /* Where /phone redirects to; NULL if this listener serves it. */
+    struct page_site  staff; /* The staff's API, at /api/. */
+    struct page_site *phone; /* The customers' mobile API at /phone/api/. Borrowed; may be NULL. */
+    /* The URL to which requests for /phone are redirected; NULL if this listener serves them. */
     const char       *customer_url;
-    struct open_pages public; /* Served at /open/api/. */
-    struct accounts_page         accounts;
-    struct page_entries          entries;
-    struct page_upload_endpoints uploads;
+    struct public_pages_api public; /* The API of the public pages, at /open/api/. */
+    struct accounts_page_context     accounts;
+    struct page_entries              entries;
+    struct streamed_upload_endpoints uploads;
     struct http_route   routes[PAGES_ROUTES + PAGE_UPLOADS_MAX]; /* The HTTP server's routes. */
     /* The handlers for streamed request bodies: one per file upload, and two for forms with
      * files. */
     struct http_upload  received[PAGE_UPLOADS_MAX + 2];
     struct http_server *server; /* NULL if no port is configured. */
 };
-/* pages_add and pages_add_upload register routes of the staff's web UI. Call them before
- * pages_open. `ctx` is passed to the handlers. */
+/* pages_add and pages_add_upload_endpoint register routes of the staff's web UI. Call them before
+ * pages_start_web_server. `ctx` is passed to the handlers. */
 void pages_add(struct pages *p, void *ctx, const struct page_route *routes, size_t n);
-void pages_add_upload(struct pages *p, void *ctx, const struct page_upload_endpoint *upload);
-/* Asserts that each row of the route table for this site has a handler, and each handler a row. */
-void pages_assert_match_route_table(const struct page_upload_endpoints *u,
-                                    const struct page_site             *s);
+void pages_add_upload_endpoint(struct pages *p, void *ctx,
+                               const struct streamed_upload_endpoint *upload);
+/* Asserts that every route in the route table for the listener of `s` has a handler, and that every
+ * handler has a route in the table. */
+void pages_assert_handlers_match_routes(const struct streamed_upload_endpoints *uploads,
+                                        const struct page_site                 *s);
 struct pages_owner {
     const char         *process, *cookie;
     enum route_listener door; /* Selects the staff's routes in the route table. */
-    const struct bank  *bank; /* The public pages show this organisation's log. */
+    const struct bank  *bank; /* The organisation whose evidence log the public pages show. */
     struct bytes        name; /* The service provider's name, which the public pages show. */
 };
-/* Opens the listener, if pages_port is set. Explains errors on standard error. */
-enum gz_err pages_open(struct pages *p, const struct pages_owner *owner,
-                       const struct config *config);
+/* Starts the web UI's HTTP server, if pages_port is set. Explains errors on standard error. */
+enum gz_err pages_start_web_server(struct pages *p, const struct pages_owner *owner,
+                                   const struct config *config);
 void        pages_close(struct pages *p);

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "app/operation/journal_state.h"
+#include "app/operation/backup_journal_state.h"
 #include "base/refusal.h"
 #include "host/alarm.h"
 #include "host/file.h"
@@ -11,9 +11,9 @@
 #include "host/version.h"
 #include "host/worker.h"
 #include "process/alarm_watch.h"
-#include "process/pair_heartbeat.h"
+#include "process/failover_heartbeat.h"
 #include "process/pair_protections.h"
-#include "process/pair_watch.h"
+#include "process/failover_monitor.h"
 #include "process/process.h"
 #include "process/process_store.h"
 #include "store/db/pg_lease.h"
@@ -24,47 +24,47 @@ enum {
      * already waiting gets it first. */
     YIELD_MS = 3000,
     RENEWALS_PER_LEASE = 5,
-    /* A missing or differently configured standby raises an alarm after this many lease times, so
-     * that a restart raises none. */
+    /* A missing or differently configured standby raises an alarm only after this many lease
+     * durations, so that restarting it raises none. */
     ALARM_AFTER_LEASES = 4,
     FILE_MODE = 0600,
     JOURNAL_STATE_MAX = 64 * 1024,
 };
 
 struct pair {
-    struct lease_member       self;
-    struct pg_lease          *lease;
-    struct pair_watch        *watch;
-    struct config            *config; /* Borrowed. */
-    struct pair_demands       demands;
-    int64_t                   lease_ms;
-    char                      heartbeat_path[PATH_MAX];
-    struct identity_heartbeat identity;
-    bool                      was_stopped;
-    /* The lease's takeover number; 0 while this process is the standby. */
-    int64_t                   epoch;
-    struct worker            *renewing;
-    int64_t                   away_since_ms, differs_since_ms;
+    struct failover_node        self;
+    struct pg_lease            *lease;
+    struct failover_monitor    *watch;
+    struct config              *config; /* The process's configuration, which the caller owns. */
+    struct pair_demands         demands;
+    int64_t                     lease_ms;
+    char                        heartbeat_path[PATH_MAX];
+    struct key_folder_heartbeat identity;
+    bool                        was_stopped;
+    /* The lease's epoch, which grows with each takeover; 0 while this process is the standby. */
+    int64_t                     epoch;
+    struct worker              *renewing;
+    int64_t                     away_since_ms, differs_since_ms;
 };
 
-/* --- The active process ----------------------------------------------------------------------- */
+/* --- Renewing the failover lease on the active machine ---------------------------------------- */
 
 static void update_standby_alarms(struct pair *p, const struct lease_state *s)
 {
     const int64_t grace_ms = ALARM_AFTER_LEASES * p->lease_ms;
     const bool    differs =
         p->demands.is_tightened ||
-        (s->standby.is_alive && strcmp(s->standby.settings, s->active.settings) != 0);
+        (s->standby.is_alive && strcmp(s->standby.settings_digest, s->active.settings_digest) != 0);
     alarm_set_if(ALARM_STANDBY_AWAY, "",
                  alarm_condition_has_lasted(!s->standby.is_alive, grace_ms, &p->away_since_ms));
     alarm_set_if(ALARM_STANDBY_DIFFERS, "",
                  alarm_condition_has_lasted(differs, grace_ms, &p->differs_since_ms));
 }
 
-/* Renews the active process's lease. A process that cannot write the shared folder stops renewing,
- * so that the standby takes over. The heartbeat file in that folder also tells a process that is
- * cut off from the database that it was replaced. */
-static int64_t renew_pair_lease(void *ctx)
+/* Renews the active process's lease. A process that cannot write to the shared folder stops
+ * renewing, so that the standby takes over. If the database is unreachable, the heartbeat file in
+ * that folder shows whether another machine has taken over. */
+static int64_t renew_failover_lease(void *ctx)
 {
     struct pair           *p = ctx;
     struct lease_state     state;
@@ -76,14 +76,14 @@ static int64_t renew_pair_lease(void *ctx)
         has_folder ? pg_lease_renew(p->lease, p->epoch, &state) : pg_lease_read(p->lease, &state);
     if (e == GZ_CONFLICT || (e == GZ_OK && state.epoch != p->epoch)) pg_lease_exit_after_takeover();
     if (e == GZ_OK) update_standby_alarms(p, &state);
-    identity_heartbeat_check(&p->identity);
-    pair_watch_update_from_lease(p->watch, p->lease, e == GZ_OK ? &state : NULL);
+    key_folder_heartbeat_update_alarm(&p->identity);
+    failover_monitor_update_from_lease(p->watch, p->lease, e == GZ_OK ? &state : NULL);
     return p->lease_ms / RENEWALS_PER_LEASE;
 }
 
-/* Replaces the state file of the database's journal with a copy, because the previously active
- * process may be frozen and still hold the lock on the old file. */
-static enum gz_err replace_locked_journal_state_file(const struct config *c)
+/* Replaces the backup journal's state file with a copy, because the previously active process may
+ * be frozen and still hold the lock on the old file. */
+static enum gz_err replace_backup_journal_state_file(const struct config *c)
 {
     DEFER(buf_fini) struct buf state = {0};
     char                       path[PATH_MAX];
@@ -94,44 +94,46 @@ static enum gz_err replace_locked_journal_state_file(const struct config *c)
     return file_replace(path, buf_bytes(&state), FILE_MODE);
 }
 
-/* --- The standby ------------------------------------------------------------------------------ */
+/* --- Waiting as the standby machine until the lease is free ----------------------------------- */
 
 struct standby_wait_state {
-    bool                   has_joined, is_cut_off;
-    int64_t                yield_until_ms;
-    int64_t                epoch, renewals, unchanged_since_ms;
-    struct heartbeat_watch shared, identity;
-    const char            *refusal; /* Why this machine cannot be the standby, or NULL. */
+    bool                            is_registered, is_database_unreachable;
+    int64_t                         yield_until_ms;
+    int64_t                         epoch, renewals, unchanged_since_ms;
+    struct missed_heartbeat_counter shared_folder_heartbeat, key_folder_heartbeat;
+    const char *refusal_reason; /* Why this machine cannot be the standby, or NULL. */
 };
 
 static enum gz_err register_as_standby(struct pair *p, struct standby_wait_state *w)
 {
     struct lease_state state;
     TRY(pg_lease_create_tables(p->lease));
-    TRY(pair_protections_publish_own(p->lease, p->config));
+    TRY(failover_publish_security_settings(p->lease, p->config));
     TRY(pg_lease_read(p->lease, &state));
     if (state.standby.is_alive) w->yield_until_ms = clock_monotonic_ms() + YIELD_MS;
-    w->has_joined = true;
-    log_line(LOG_INFO, "pair", "standing by active=%s", state.active.home);
+    w->is_registered = true;
+    log_line(LOG_INFO, "pair", "standing by active=%s", state.active.installation_id);
     return GZ_OK;
 }
 
-/* Runs on the standby when the active process renews its lease. Checks that both machines share
- * their folders but have different installation IDs (`home`). Only that ID keeps a command on the
- * standby away from the active process's database and master keys. Two cloned machines can have the
- * same ID, because it holds only the start of the host name. */
+/* Runs on the standby when the active process renews its lease. Checks that both machines see the
+ * same shared folders and have different machine IDs. Different IDs prevent a command on the
+ * standby from using the active process's database and master keys. Cloned machines can have the
+ * same ID, because an ID holds only the start of the host name. */
 static void check_standby_setup_on_renewal(const struct pair *p, const struct lease_state *s,
                                            struct standby_wait_state *w)
 {
     if (p->identity.path[0] != 0 &&
-        heartbeat_count_missed(&w->identity, p->identity.path) >= RENEWALS_PER_LEASE)
-        w->refusal = "本机 identity_master_key 所在的目录不是主机正在使用的目录，不能使用副本："
-                     "请检查两台机器的挂载";
-    if (heartbeat_count_missed(&w->shared, p->heartbeat_path) >= RENEWALS_PER_LEASE)
-        w->refusal = "本机的 shared_folder 不是主机正在使用的目录：请检查挂载";
+        heartbeat_count_missed(&w->key_folder_heartbeat, p->identity.path) >= RENEWALS_PER_LEASE)
+        w->refusal_reason =
+            "本机 identity_master_key 所在的目录不是主机正在使用的目录，不能使用副本："
+            "请检查两台机器的挂载";
+    if (heartbeat_count_missed(&w->shared_folder_heartbeat, p->heartbeat_path) >=
+        RENEWALS_PER_LEASE)
+        w->refusal_reason = "本机的 shared_folder 不是主机正在使用的目录：请检查挂载";
     if (s->epoch == w->epoch && s->renewals > w->renewals &&
-        strcmp(s->active.home, p->self.home) == 0)
-        w->refusal = "无法区分本机与主机：请修改主机名，两台机器主机名的前 24 个字符须不同";
+        strcmp(s->active.installation_id, p->self.installation_id) == 0)
+        w->refusal_reason = "无法区分本机与主机：请修改主机名，两台机器主机名的前 24 个字符须不同";
     w->epoch = s->epoch;
     w->renewals = s->renewals;
 }
@@ -140,20 +142,20 @@ static void check_standby_setup_on_renewal(const struct pair *p, const struct le
 static enum gz_err take_lease_if_available(struct pair *p, struct standby_wait_state *w)
 {
     struct lease_state state;
-    if (!w->has_joined) TRY(register_as_standby(p, w));
-    TRY(pg_lease_report_as_standby(p->lease, &state));
+    if (!w->is_registered) TRY(register_as_standby(p, w));
+    TRY(pg_lease_send_standby_heartbeat(p->lease, &state));
     const int64_t now_ms = clock_monotonic_ms();
-    pair_watch_update_from_lease(p->watch, p->lease, &state);
+    failover_monitor_update_from_lease(p->watch, p->lease, &state);
     const bool is_renewed = state.renewals != w->renewals;
     if (is_renewed) check_standby_setup_on_renewal(p, &state, w);
-    if (is_renewed || w->is_cut_off) w->unchanged_since_ms = now_ms;
-    if (w->refusal != NULL) return GZ_CONFLICT;
-    const bool is_free = state.active.home[0] == 0;
+    if (is_renewed || w->is_database_unreachable) w->unchanged_since_ms = now_ms;
+    if (w->refusal_reason != NULL) return GZ_CONFLICT;
+    const bool is_free = state.active.installation_id[0] == 0;
     if (now_ms < (is_free ? w->yield_until_ms : w->unchanged_since_ms + p->lease_ms)) return GZ_OK;
     int64_t           epoch;
-    const enum gz_err e = pg_lease_take(p->lease, &state, &epoch);
+    const enum gz_err e = pg_lease_acquire(p->lease, &state, &epoch);
     if (e != GZ_OK) return e == GZ_CONFLICT ? GZ_OK : e;
-    TRY(pair_protections_apply_stricter(p->lease, p->config, &p->demands));
+    TRY(failover_adopt_stricter_peer_settings(p->lease, p->config, &p->demands));
     p->epoch = epoch;
     return GZ_OK;
 }
@@ -164,42 +166,43 @@ static enum gz_err wait_as_standby(struct pair *p, struct buf *why)
          p->was_stopped = process_is_ended_within(POLL_S)) {
         const enum gz_err e = take_lease_if_available(p, &w);
         if (p->epoch != 0) return GZ_OK;
-        if (w.refusal != NULL) {
-            TRY(buf_add_str(why, w.refusal));
+        if (w.refusal_reason != NULL) {
+            TRY(buf_add_str(why, w.refusal_reason));
             return e;
         }
-        if (e != GZ_OK && e != GZ_BUSY && !w.has_joined)
+        if (e != GZ_OK && e != GZ_BUSY && !w.is_registered)
             return refuse_all(why, e, "请核对 database_url：", pg_lease_last_error(p->lease));
-        if (e != GZ_OK && !w.is_cut_off)
+        if (e != GZ_OK && !w.is_database_unreachable)
             log_line(LOG_WARNING, "pair", "waiting for the database: %s",
                      pg_lease_last_error(p->lease));
-        w.is_cut_off = e != GZ_OK;
-        if (w.is_cut_off) pair_watch_update_from_lease(p->watch, p->lease, NULL);
+        w.is_database_unreachable = e != GZ_OK;
+        if (w.is_database_unreachable) failover_monitor_update_from_lease(p->watch, p->lease, NULL);
     }
     return GZ_BUSY;
 }
 
-static enum gz_err become_active(struct pair *p, const struct config *c, struct buf *why)
+static enum gz_err wait_for_lease_and_activate(struct pair *p, const struct config *c,
+                                               struct buf *why)
 {
     const struct db_server server = process_database_server(c), own = process_home_server(c);
-    memcpy(p->self.home, own.home, sizeof p->self.home);
+    memcpy(p->self.installation_id, own.home, sizeof p->self.installation_id);
     (void)snprintf(p->self.version, sizeof p->self.version, "%s", version_own()->number);
-    TRY(pair_digest_settings(c, p->self.settings));
-    TRY(pair_make_local_inbox(c));
+    TRY(failover_digest_settings(c, p->self.settings_digest));
+    TRY(failover_create_local_inbox_folders(c));
     p->lease_ms = config_integer(c, "lease_time");
     TRY(path_join(pair_state_folder(c), "heartbeat", p->heartbeat_path, sizeof p->heartbeat_path));
-    TRY(identity_heartbeat_init(&p->identity, c));
+    TRY(key_folder_heartbeat_init(&p->identity, c));
     TRY(pg_lease_open(&server, &p->self, p->lease_ms, &p->lease, why));
     TRY(wait_as_standby(p, why));
     log_line(LOG_INFO, "pair", "taking over epoch=%lld", (long long)p->epoch);
     process_fence_store(p->epoch);
     if (heartbeat_write(p->heartbeat_path, p->epoch) != GZ_OK ||
-        replace_locked_journal_state_file(c) != GZ_OK)
+        replace_backup_journal_state_file(c) != GZ_OK)
         return refusef(why, GZ_IO, "共享目录 %s 无法读写：请检查挂载；已丢失的，请按手册恢复主备\n",
                        pair_state_folder(c));
-    pair_watch_become_active(p->watch, p->lease);
-    TRY(identity_heartbeat_start(&p->identity, p->epoch, p->lease_ms / RENEWALS_PER_LEASE));
-    return worker_start(renew_pair_lease, p, &p->renewing);
+    failover_monitor_become_active(p->watch, p->lease);
+    TRY(key_folder_heartbeat_start(&p->identity, p->epoch, p->lease_ms / RENEWALS_PER_LEASE));
+    return worker_start(renew_failover_lease, p, &p->renewing);
 }
 
 enum gz_err pair_await_lease(const char *command, struct config *c, struct pair **out)
@@ -208,14 +211,14 @@ enum gz_err pair_await_lease(const char *command, struct config *c, struct pair 
     *out = calloc(1, sizeof **out);
     if (*out == NULL) return GZ_MEMORY;
     (*out)->config = c;
-    TRY(pair_watch_open(command, c, &(*out)->watch));
-    const enum gz_err e = become_active(*out, c, &why);
+    TRY(failover_monitor_open(command, c, &(*out)->watch));
+    const enum gz_err e = wait_for_lease_and_activate(*out, c, &why);
     return (*out)->was_stopped ? e : process_say(command, "主备部署 (shared_folder)", e, &why);
 }
 
 void pair_begin_serving(const struct pair *pair)
 {
-    if (pair != NULL) pair_watch_begin_serving(pair->watch);
+    if (pair != NULL) failover_monitor_mark_serving(pair->watch);
 }
 
 bool pair_was_stopped(const struct pair *pair)
@@ -223,17 +226,17 @@ bool pair_was_stopped(const struct pair *pair)
     return pair != NULL && pair->was_stopped;
 }
 
-/* Stores the configuration file's current security settings for the other machine to adopt. The
- * file may have been edited for this restart, and the other machine takes over before this one
- * starts again. On failure, the settings stored earlier stay. */
-static void share_current_security_settings(const struct pair *p)
+/* Stores the configuration file's current security settings in the database, for the other machine
+ * to adopt. The file may have been edited for this restart, and the other machine takes over before
+ * this one starts again. On failure, the settings stored earlier remain. */
+static void publish_security_settings_to_peer(const struct pair *p)
 {
     DEFER(config_free) struct config *edited = NULL;
     DEFER(buf_fini) struct buf        defects = {0};
     const struct config_source        source = config_source(p->config);
     if (p->epoch != 0 && pg_lease_is_connected(p->lease) &&
         config_read(source.path, source.rows, source.rows_n, &edited, &defects) == GZ_OK)
-        (void)!pair_protections_publish_own(p->lease, edited);
+        (void)!failover_publish_security_settings(p->lease, edited);
 }
 
 void pair_close(struct pair **pair)
@@ -241,12 +244,12 @@ void pair_close(struct pair **pair)
     struct pair *p = *pair;
     if (p == NULL) return;
     worker_stop(&p->renewing);
-    share_current_security_settings(p);
-    if (p->epoch != 0) pair_watch_before_lease_release(p->watch, p->lease);
+    publish_security_settings_to_peer(p);
+    if (p->epoch != 0) failover_monitor_save_acknowledgements(p->watch, p->lease);
     if (p->lease != NULL) pg_lease_release(p->lease, p->epoch);
-    pair_watch_close(&p->watch);
+    failover_monitor_close(&p->watch);
     pg_lease_close(&p->lease);
-    identity_heartbeat_stop(&p->identity);
+    key_folder_heartbeat_stop(&p->identity);
     free(p);
     *pair = NULL;
 }

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "app/operation/backup_plan.h"
+#include "app/operation/backup_file_plan.h"
 #include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
@@ -48,35 +48,38 @@ static bool resolve_folder_of(const char *path, char out[PATH_MAX])
     return realpath(dirname(copy), out) != NULL;
 }
 
-static bool are_in_one_folder(const char *path, const char *other)
+static bool paths_have_same_parent_folder(const char *path, const char *other)
 {
     char folder[PATH_MAX], other_folder[PATH_MAX];
     return resolve_folder_of(path, folder) && resolve_folder_of(other, other_folder) &&
            strcmp(folder, other_folder) == 0;
 }
 
-bool pair_identity_key_is_separate(const struct config *c)
+bool failover_identity_key_has_own_storage(const struct config *c)
 {
     char shared[PATH_MAX];
     return realpath(pair_state_folder(c), shared) == NULL ||
            !is_path_within(config_text(c, "identity_master_key"), shared);
 }
 
-bool pair_master_keys_share_folder(const struct config *c)
+bool failover_master_keys_share_folder(const struct config *c)
 {
     return pair_is_configured(c) &&
-           are_in_one_folder(config_text(c, "master_key"), config_text(c, "identity_master_key"));
+           paths_have_same_parent_folder(config_text(c, "master_key"),
+                                         config_text(c, "identity_master_key"));
 }
 
-/* Checks the folder of the identity master key for the mistakes that one machine can detect alone.
- * Only a running active/standby pair can prove that both machines see the same folder (pair.c). */
-static enum gz_err check_identity_folder(const struct config *c, struct buf *why)
+/* Checks the folder of the master key for identifying data (identity_master_key) for the mistakes
+ * that one machine can detect alone. Only a running active/standby pair can prove that both
+ * machines see the same folder (pair.c). */
+static enum gz_err check_identity_master_key_folder(const struct config *c, struct buf *why)
 {
     const char *key = config_text(c, "identity_master_key");
     char        folder[PATH_MAX];
     if (!resolve_folder_of(key, folder))
         return buf_addf(why, "identity_master_key 所在的目录无法访问（%s）：请先挂载\n", key);
-    if (pair_identity_key_is_separate(c) && are_in_one_folder(key, config_source(c).path))
+    if (failover_identity_key_has_own_storage(c) &&
+        paths_have_same_parent_folder(key, config_source(c).path))
         return buf_add_str(why, "identity_master_key 须位于两台机器共同挂载的目录，"
                                 "备机接管时要用到\n");
     return GZ_OK;
@@ -102,11 +105,11 @@ enum gz_err pair_check_config(const struct config *c, struct buf *why)
     for (size_t i = 0; i < COUNT_OF(local); i++)
         if (is_path_within(config_text(c, local[i]), folder))
             TRY(buf_addf(why, "%s 须位于本机磁盘，不能在 shared_folder 之内\n", local[i]));
-    TRY(check_identity_folder(c, why));
+    TRY(check_identity_master_key_folder(c, why));
     return why->n == before ? GZ_OK : GZ_MALFORMED;
 }
 
-enum gz_err pair_make_local_inbox(const struct config *c)
+enum gz_err failover_create_local_inbox_folders(const struct config *c)
 {
     static const struct {
         const char *setting, *below;
@@ -123,11 +126,11 @@ enum gz_err pair_make_local_inbox(const struct config *c)
     return GZ_OK;
 }
 
-bool pair_is_settings_path(const struct config *c, const struct config_row *r)
+bool failover_setting_is_synced_file_path(const struct config *c, const struct config_row *setting)
 {
-    return r->type == CONFIG_PATH && has_setting(c, r->name) &&
-           (backup_plan_is_config_file(r->name) ||
-            bytes_ends(bytes_str(r->name), BYTES_LIT("_file")));
+    return setting->type == CONFIG_PATH && has_setting(c, setting->name) &&
+           (backup_plan_setting_names_config_file(setting->name) ||
+            bytes_ends(bytes_str(setting->name), BYTES_LIT("_file")));
 }
 
 static int is_visible_folder_entry(const struct dirent *entry)
@@ -135,9 +138,9 @@ static int is_visible_folder_entry(const struct dirent *entry)
     return entry->d_name[0] != '.';
 }
 
-/* Hashes a file or folder. An unreadable file counts as absent; the code that needs it reports the
- * error. */
-static enum gz_err digest_settings_path(struct hasher *h, const char *path, int depth)
+/* Hashes a settings file or folder. An unreadable file counts as absent, because the code that uses
+ * the file reports that error. */
+static enum gz_err hash_settings_file_or_folder(struct hasher *h, const char *path, int depth)
 {
     DEFER(folder_list_fini) struct folder_list list = {0};
     DEFER(wiped_buf_fini) struct buf           content = {0};
@@ -148,12 +151,12 @@ static enum gz_err digest_settings_path(struct hasher *h, const char *path, int 
         char below[PATH_MAX];
         hasher_add(h, bytes_str(list.entries[i]->d_name));
         TRY(path_join(path, list.entries[i]->d_name, below, sizeof below));
-        TRY(digest_settings_path(h, below, depth + 1));
+        TRY(hash_settings_file_or_folder(h, below, depth + 1));
     }
     return GZ_OK;
 }
 
-enum gz_err pair_digest_settings(const struct config *c, char *out)
+enum gz_err failover_digest_settings(const struct config *c, char *hex_digest)
 {
     const struct config_source source = config_source(c);
     struct hasher              h;
@@ -166,8 +169,9 @@ enum gz_err pair_digest_settings(const struct config *c, char *out)
         at += line.n + 1;
     }
     for (const struct config_row *r = source.rows; r < source.rows + source.rows_n; r++)
-        if (pair_is_settings_path(c, r)) TRY(digest_settings_path(&h, config_text(c, r->name), 0));
+        if (failover_setting_is_synced_file_path(c, r))
+            TRY(hash_settings_file_or_folder(&h, config_text(c, r->name), 0));
     const struct hash digest = hasher_end(&h);
-    text_to_hex(BYTES_OF(digest.b), out);
+    text_to_hex(BYTES_OF(digest.b), hex_digest);
     return GZ_OK;
 }

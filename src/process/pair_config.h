@@ -1,22 +1,27 @@
-/* The settings of a bank or a platform that runs on an active and a standby machine. */
+/* Reads and checks the failover settings of a bank or court platform that runs on an active and a
+ * standby machine. */
 #pragma once
 #include "host/config.h"
 
 bool        pair_is_configured(const struct config *c);
-/* The folder for state that must survive a takeover: shared_folder in a pair, otherwise folder. */
+/* Returns the folder for state that must survive a failover: the setting `shared_folder` if there
+ * is a standby machine, otherwise the setting `folder`. */
 const char *pair_state_folder(const struct config *c);
-/* Returns true if the identity master key lies outside shared_folder, on storage of its own. */
-bool        pair_identity_key_is_separate(const struct config *c);
-/* Returns true if an active/standby pair keeps the business master key and the identity master key
- * in one folder. */
-bool        pair_master_keys_share_folder(const struct config *c);
+/* Returns true if the master key for identifying data (identity_master_key) lies outside
+ * shared_folder, on storage of its own. */
+bool        failover_identity_key_has_own_storage(const struct config *c);
+/* Returns true if an active/standby pair keeps both master keys in one folder: the key for business
+ * data and the key for data that identifies persons. */
+bool        failover_master_keys_share_folder(const struct config *c);
 /* Returns GZ_MALFORMED, with a line in *why for each setting that would not survive a takeover. */
 enum gz_err pair_check_config(const struct config *c, struct buf *why);
 /* Creates the inbox folders that lie below the configuration's folder, because a new standby has
- * only the settings. An inbox elsewhere is a mount, whose absence must not be hidden. */
-enum gz_err pair_make_local_inbox(const struct config *c);
-/* Returns true if this setting names a key or rules, which must be equal on both machines. */
-bool        pair_is_settings_path(const struct config *c, const struct config_row *r);
+ * only the settings files. An inbox elsewhere is not created: it is a mounted volume, and its
+ * absence must be noticed. */
+enum gz_err failover_create_local_inbox_folders(const struct config *c);
+/* Whether this setting is the path of a key or rule file, which must be identical on both
+ * machines. */
+bool failover_setting_is_synced_file_path(const struct config *c, const struct config_row *setting);
 /* Writes a hex digest of everything that must be equal on both machines: the configuration except
  * for its ports, and the keys and rules that it names. */
-enum gz_err pair_digest_settings(const struct config *c, char *out);
+enum gz_err failover_digest_settings(const struct config *c, char *hex_digest);

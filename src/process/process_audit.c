@@ -2,7 +2,7 @@
 
 #include "api/audit_request.h"
 
-static void wake_publisher_for_audit_head(void *publisher)
+static void wake_job_to_publish_audit_log_hash(void *publisher)
 {
     publish_job_wake(publisher);
 }
@@ -11,15 +11,16 @@ enum gz_err process_audit_open(struct process_audit *audit, const struct config 
                                const struct bank *bank, struct publish_job *publisher,
                                struct pages *pages)
 {
-    audit->watch = (struct audit_watch){.bank = bank,
-                                        .head_after_ms = config_integer(config, "audit_head_after"),
-                                        .ctx = publisher,
-                                        .recorded = wake_publisher_for_audit_head};
-    audit_watch_init(&audit->watch);
+    audit->watch = (struct audit_integrity_monitor){
+        .bank = bank,
+        .anchor_delay_ms = config_integer(config, "audit_head_after"),
+        .ctx = publisher,
+        .on_record_created = wake_job_to_publish_audit_log_hash};
+    audit_monitor_init(&audit->watch);
     TRY(audit_queue_open(bank->pool, &audit->queue));
-    audit->page = (struct audit_page){.queue = audit->queue, .watch = &audit->watch};
+    audit->page = (struct audit_log_page_context){.queue = audit->queue, .watch = &audit->watch};
     pages_add(pages, &audit->page, audit_page_routes, audit_page_routes_n);
-    audit_requests_start(bank->pool, audit->queue);
+    audit_request_start_logging(bank->pool, audit->queue);
     TRY(JOB_OPEN(audit_write_job, bank, &audit->writing, audit->queue));
     return JOB_OPEN(audit_watch_job, bank, &audit->watching, &audit->watch);
 }
@@ -29,5 +30,5 @@ void process_audit_close(struct process_audit *audit)
     job_close(&audit->watching);
     job_close(&audit->writing);
     audit_queue_close(&audit->queue);
-    audit_watch_fini(&audit->watch);
+    audit_monitor_fini(&audit->watch);
 }

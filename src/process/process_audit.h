@@ -1,15 +1,15 @@
-/* The audit log of a bank or of the courts' platform. */
+/* Starts and stops the audit log of a bank or of the court platform. */
 #pragma once
-#include "api/people/audit_page.h"
+#include "api/people/audit_log_page.h"
 #include "jobs/publish_job.h"
 #include "jobs/upkeep_jobs.h"
 #include "process/pages.h"
 
 struct process_audit {
-    struct audit_watch  watch;
-    struct audit_queue *queue;
-    struct job         *writing, *watching;
-    struct audit_page   page;
+    struct audit_integrity_monitor watch;
+    struct audit_queue            *queue;
+    struct job                    *writing, *watching;
+    struct audit_log_page_context  page;
 };
 /* Starts the jobs that write and check the audit log. Call this before opening the listeners, and
  * close the audit log only after them. */

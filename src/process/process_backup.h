@@ -1,4 +1,4 @@
-/* The configured backups of a running bank or court platform. */
+/* Starts and stops the backup jobs of a running bank or court platform. */
 #pragma once
 #include "api/operation/backup_route.h"
 #include "jobs/upkeep_jobs.h"
@@ -10,7 +10,7 @@ struct process_backup {
 };
 /* Reads the backup settings and, if backup keys are configured, starts the backup jobs. All
  * arguments are borrowed. Explains a failure on standard error. */
-enum gz_err process_backup_open(struct process_backup *p, enum backup_process_role role,
+enum gz_err process_backup_open(struct process_backup *p, enum backed_up_process_type role,
                                 const struct config *c, const struct process_genesis *g,
                                 const struct bank *bank);
 /* Aborts a running backup. Call this before closing the command socket, which would wait for a
@@ -19,5 +19,5 @@ void        process_backup_stop(struct process_backup *p);
 void        process_backup_close(struct process_backup *p);
 
 /* Returns the label that identifies this process in each of its backups. */
-struct backup_label process_backup_label(enum backup_process_role role, const struct config *c,
+struct backup_label process_backup_label(enum backed_up_process_type role, const struct config *c,
                                          const struct process_genesis *g);

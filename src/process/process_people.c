@@ -1,6 +1,6 @@
 #include "process/process_people.h"
 
-#include "app/court/court_rules.h"
+#include "app/court/court_filing_rules.h"
 #include "app/people/second_factor.h"
 #include "base/beijing.h"
 #include "host/host.h"
@@ -17,7 +17,7 @@ enum gz_err process_people_are_named(const struct config *c, struct db *db, bool
 {
     enum staff_sign_in_mode stored;
     TRY(staff_sign_in_mode_get(db, &stored));
-    *out = stored == PEOPLE_NAMED || config_requires_personal_accounts(c);
+    *out = stored == SIGN_IN_NAMED_ACCOUNTS || config_requires_personal_accounts(c);
     return GZ_OK;
 }
 
@@ -46,8 +46,8 @@ enum gz_err process_set_totp_issuer(const struct config *c)
     bool       is_sandbox;
     TRY(process_read_genesis(config_text(c, "genesis"), &genesis));
     TRY(read_is_sandbox(c, is_court, &is_sandbox));
-    second_factor_set_issuer_name(&(struct totp_issuer){
-        config_text(c, "organisation"), is_court, is_sandbox || is_demo_installation(&genesis)});
+    totp_set_issuer_name(&(struct totp_issuer){config_text(c, "organisation"), is_court,
+                                               is_sandbox || is_demo_installation(&genesis)});
     return GZ_OK;
 }
 
@@ -64,7 +64,7 @@ enum gz_err process_people_open(const struct config *c, struct db_pool *pool,
     TRY(staff_ldap_start_monitoring());
     /* Stores that personal accounts are required. A failure is tolerated, because the process must
      * start even with an unwritable database; the first sign-in then stores the mode. */
-    const enum gz_err e = is_named ? sign_in_mode_require_real_names(db, clock_now()) : GZ_OK;
+    const enum gz_err e = is_named ? require_real_name_accounts(db, clock_now()) : GZ_OK;
     if (e != GZ_OK) log_line(LOG_WARNING, "people", "named mode is not stored: %s", err_name(e));
     return GZ_OK;
 }

@@ -12,17 +12,16 @@ enum store_engine { STORE_NOWHERE, STORE_SQLITE, STORE_POSTGRES };
 enum store_engine store_engine_decode(struct bytes word);
 enum store_engine store_engine_configured(const struct config *c);
 
-/* Reads the marker file. Without one, the result is STORE_SQLITE if the file `database` exists, and
- * STORE_NOWHERE otherwise. */
+/* Reads the file that names the database engine in use. Without that file, the result is
+ * STORE_SQLITE if the file in the setting `database` exists, and STORE_NOWHERE otherwise. */
 enum gz_err store_engine_find(const struct config *c, enum store_engine *out, struct buf *why);
 /* Finds out which database engine holds the data. Returns GZ_CONFLICT, with the remedy in *why, if
  * the configuration names the other engine. */
 enum gz_err store_engine_check(const struct config *c, enum store_engine *out, struct buf *why);
 enum gz_err store_engine_note(const struct config *c, enum store_engine engine, struct buf *why);
 
-/* The modes of store_engine_lock, which holds its lock until the process ends, or returns
- * GZ_CONFLICT with the reason in *why. Moving the data between SQLite and PostgreSQL locks
- * exclusively (STORE_ALONE), so that no writer can wait for the move's transaction and then write
- * to the old database. */
-enum store_lock_mode { STORE_SHARED, STORE_ALONE };
+/* The modes of store_engine_lock. Moving the data between SQLite and PostgreSQL takes the exclusive
+ * lock, so that no waiting writer can write to the old database after the move. A lock lasts until
+ * the process ends; a conflict gives GZ_CONFLICT with the reason in *why. */
+enum store_lock_mode { STORE_SHARED, STORE_EXCLUSIVE };
 enum gz_err store_engine_lock(const struct config *c, enum store_lock_mode use, struct buf *why);

@@ -9,25 +9,28 @@
 #include "base/refusal.h"
 #include "core/base64.h"
 #include "host/host.h"
-#include "host/json_object_of.h"
+#include "host/json_object_builder.h"
 #include "host/json_ref.h"
-#include "robot/browser_files.h"
+#include "robot/browser_folders.h"
 #include "robot/browser_launch.h"
-#include "robot/loopback.h"
+#include "robot/loopback_host_detection.h"
 #include "robot/page_frames.h"
 #include "robot/page_loading.h"
-#include "robot/page_script_context.h"
-#include "robot/screenshot.h"
-#include "robot/browser_no_resend.h"
+#include "robot/page_script_execution.h"
+#include "robot/screenshot_compression.h"
+#include "robot/browser_resend_prevention.h"
 #include "robot/webdriver.h"
 
 enum {
     POLL_MS = 50,
     FRAMES_POLL_MS = 100,
-    LOOK_MS = 400, /* The page script searches this long before it reports an element missing. */
-    SETTLE_MS_MAX = 20 * 1000, /* Slow systems take ten seconds to answer. */
-    PAGE_MS_MAX = 40 * 1000,   /* After this long, a site counts as not answering. */
-    TRIES_MAX = 3,             /* How often to try to open a page, or to mask its personal data. */
+    ELEMENT_SEARCH_MS =
+        400, /* The page script searches this long before it reports an element missing. */
+    /* The longest wait for a page to stop changing. Slow sites take ten seconds. */
+    SETTLE_MS_MAX = 20 * 1000,
+    PAGE_MS_MAX = 40 * 1000, /* After this long, a site counts as not answering. */
+    /* How many times to try to open a page, or to mask its personal data. */
+    TRIES_MAX = 3,
     /* The wait for a download's first byte, unless the flow allows more. */
     EXPORT_MS_MAX = 3 * 60 * 1000,
     EXPORT_POLL_MS = 5000,
@@ -36,26 +39,26 @@ enum {
     DIALOGUES_MAX = 20, /* The most dialogs in a row that one command accepts. */
     HANDLE_SIZE = 128,
     FOLDER_MODE = 0700,
-    SCRIPT_ERRORS_MAX = 100, /* Scripts fail a few times while a page is being replaced. */
+    /* The most script errors to tolerate; some occur while a new page loads. */
+    SCRIPT_ERRORS_MAX = 100,
 };
 
 struct browser {
-    struct browser_options o;
-    struct driver_process  driver;
-    struct webdriver      *web;
-    char                   downloads[BROWSER_PATH_MAX];
-    char                   first[HANDLE_SIZE], front[HANDLE_SIZE];
+    struct browser_options        o;
+    struct chromedriver_process   driver;
+    struct webdriver             *web;
+    char                          downloads[BROWSER_PATH_MAX];
+    char                          main_window[HANDLE_SIZE], current_window[HANDLE_SIZE];
     /* The set of windows that already have the script that observes timers, requests and alerts. */
-    json_t                *witnessed;
-    json_t                *where;
-    struct page_loading    loading;
-    struct page_frames     frames;
-    /* True if nothing has happened since the page last answered the robot, so no page is
-     * loading. */
-    bool                   is_still;
+    json_t                       *observed_windows;
+    json_t                       *location;
+    struct stalled_page_resources loading;
+    struct page_frames            frames;
+    /* True if no action was taken since the page last answered, so that no page can be loading. */
+    bool                          is_page_stable;
     /* True if the last page that finished loading was the browser's error page. */
-    bool                   has_failed;
-    bool                   has_been_out, has_distrusted, is_handing_in;
+    bool                          shows_error_page;
+    bool                          has_opened_url, has_rejected_certificate, is_submitting;
 };
 
 static void pause_ms(long ms)
@@ -64,15 +67,15 @@ static void pause_ms(long ms)
     (void)nanosleep(&t, NULL);
 }
 
-static bool goes_on(const struct browser *b)
+static bool should_keep_waiting(const struct browser *b)
 {
-    return b->o.goes_on == NULL || b->o.goes_on(b->o.ctx);
+    return b->o.should_continue == NULL || b->o.should_continue(b->o.ctx);
 }
 
-/* Explains a driver error to the user. */
-static void say_refusal(const struct browser *b, struct buf *why)
+/* Appends a message for the user about the last WebDriver error. */
+static void append_driver_error_reason(const struct browser *b, struct buf *why)
 {
-    if (webdriver_timed_out(b->web)) (void)buf_add_str(why, "网站无响应");
+    if (webdriver_last_command_timed_out(b->web)) (void)buf_add_str(why, "网站无响应");
     else (void)buf_add(why, webdriver_error_text(b->web));
 }
 
@@ -83,13 +86,13 @@ static enum gz_err call_driver_accepting_dialogs(struct browser *b, const char *
 {
     for (int i = 0; i < DIALOGUES_MAX; i++) {
         const enum gz_err e = body == NULL ? webdriver_send_delete(b->web, path, value)
-                                           : webdriver_call(b->web, path, body, value);
+                                           : webdriver_send_command(b->web, path, body, value);
         if (e != GZ_BUSY) return e;
     }
     return GZ_MALFORMED;
 }
 
-/* --- Opening ---------------------------------------------------------------------------------- */
+/* --- Starting the browser --------------------------------------------------------------------- */
 
 static json_t *build_webdriver_capabilities(const struct browser *b, const char *profile)
 {
@@ -121,12 +124,12 @@ static json_t *build_webdriver_capabilities(const struct browser *b, const char 
                                             PUT("credentials_enable_service", json_false()))))));
 }
 
-static enum gz_err read_front_window(struct browser *b)
+static enum gz_err read_current_window_handle(struct browser *b)
 {
     DEFER(json_unref) json_t *handle = NULL;
-    TRY(webdriver_call(b->web, "/window", NULL, &handle));
+    TRY(webdriver_send_command(b->web, "/window", NULL, &handle));
     if (!json_is_string(handle) || json_string_length(handle) >= HANDLE_SIZE) return GZ_IO;
-    (void)snprintf(b->front, sizeof b->front, "%s", json_string_value(handle));
+    (void)snprintf(b->current_window, sizeof b->current_window, "%s", json_string_value(handle));
     return GZ_OK;
 }
 
@@ -148,23 +151,23 @@ enum gz_err browser_open(const struct browser_options *o, struct browser **out, 
     if (b == NULL) return GZ_MEMORY;
     b->o = *o;
     TRY(browser_check_program(o, why));
-    b->witnessed = json_object();
+    b->observed_windows = json_object();
     TRY(browser_folders_make(o->folder, profile, b->downloads));
     if (!browser_has_disk_space(o->folder, why)) return GZ_IO;
     TRY(browser_launch_driver(o, profile, &b->driver, why));
     DEFER(json_unref) json_t *wanted = build_webdriver_capabilities(b, profile);
     if (wanted == NULL) return GZ_MALFORMED;
     TRY(browser_launch_add_capabilities(wanted));
-    if (o->sends_once) TRY(browser_no_resend_add_settings(wanted));
-    if (o->notes_servers)
+    if (o->never_resends) TRY(browser_no_resend_add_settings(wanted));
+    if (o->logs_server_addresses)
         json_object_set_new(wanted, "goog:loggingPrefs", json_pack("{s:s}", "performance", "ALL"));
     TRY(webdriver_open(b->driver.port, wanted, &b->web, why));
     /* The driver is set to ignore dialogs, so the robot accepts them itself and gets their
      * texts. */
-    webdriver_accept_dialogues(b->web);
-    if (o->sends_once) TRY(browser_disable_keep_alive(b->web, why));
-    TRY(read_front_window(b));
-    memcpy(b->first, b->front, sizeof b->first);
+    webdriver_auto_accept_dialogs(b->web);
+    if (o->never_resends) TRY(browser_disable_keep_alive(b->web, why));
+    TRY(read_current_window_handle(b));
+    memcpy(b->main_window, b->current_window, sizeof b->main_window);
     *out = b;
     b = NULL;
     return GZ_OK;
@@ -174,10 +177,10 @@ void browser_close(struct browser **b)
 {
     if (*b == NULL) return;
     webdriver_close(&(*b)->web);
-    driver_process_end(&(*b)->driver);
+    chromedriver_process_stop(&(*b)->driver);
     browser_folders_remove((*b)->o.folder);
-    json_decref((*b)->witnessed);
-    json_decref((*b)->where);
+    json_decref((*b)->observed_windows);
+    json_decref((*b)->location);
     page_loading_fini(&(*b)->loading);
     page_frames_fini(&(*b)->frames);
     free(*b);
@@ -189,51 +192,52 @@ const char *browser_name(const struct browser *b)
     return webdriver_browser_version(b->web);
 }
 
-bool browser_is_gone(const struct browser *b)
+bool browser_has_exited_or_hung(const struct browser *b)
 {
-    return webdriver_is_gone(b->web);
+    return webdriver_is_unresponsive(b->web);
 }
 
-void browser_begin_run(struct browser *b, json_t *origins)
+void browser_begin_flow_run(struct browser *b, json_t *origins)
 {
     page_frames_fini(&b->frames);
     b->frames.origins = json_incref(origins);
-    b->loading.is_patient = b->has_distrusted = b->is_still = b->is_handing_in = false;
+    b->loading.uses_long_timeout = b->has_rejected_certificate = b->is_page_stable =
+        b->is_submitting = false;
 }
 
-void browser_begin_submitting(struct browser *b)
+void browser_disable_url_retries(struct browser *b)
 {
-    b->is_handing_in = true;
+    b->is_submitting = true;
 }
 
-bool browser_retry_resources(struct browser *b)
+bool browser_retry_unloaded_scripts_and_css(struct browser *b)
 {
-    return page_loading_retry_skipped(&b->loading);
+    return page_loading_retry_scripts_and_css(&b->loading);
 }
 
 bool browser_rejected_certificate(const struct browser *b)
 {
-    return b->has_distrusted;
+    return b->has_rejected_certificate;
 }
 
-/* --- Windows ---------------------------------------------------------------------------------- */
+/* --- Switching between browser windows -------------------------------------------------------- */
 
-static enum gz_err set_front_window(struct browser *b, const char *handle)
+static enum gz_err switch_to_window(struct browser *b, const char *handle)
 {
     DEFER(json_unref) json_t *body = json_pack("{s:s}", "handle", handle);
-    (void)snprintf(b->front, sizeof b->front, "%s", handle);
-    b->is_still = false;
-    b->loading.has_news = true;
-    page_frames_forget(&b->frames);
-    return webdriver_call(b->web, "/window", body, NULL);
+    (void)snprintf(b->current_window, sizeof b->current_window, "%s", handle);
+    b->is_page_stable = false;
+    b->loading.is_block_list_outdated = true;
+    page_frames_clear(&b->frames);
+    return webdriver_send_command(b->web, "/window", body, NULL);
 }
 
 static bool has_new_window(struct browser *b)
 {
     DEFER(json_unref) json_t *handles = NULL;
-    (void)!webdriver_call(b->web, "/window/handles", NULL, &handles);
+    (void)!webdriver_send_command(b->web, "/window/handles", NULL, &handles);
     const char *last = json_string_value(json_array_get(handles, json_array_size(handles) - 1));
-    return last != NULL && strcmp(last, b->front) != 0;
+    return last != NULL && strcmp(last, b->current_window) != 0;
 }
 
 /* Switches to the newest window. This follows a pop-up, and returns to the previous window once the
@@ -241,35 +245,35 @@ static bool has_new_window(struct browser *b)
 static enum gz_err switch_to_newest_window(struct browser *b)
 {
     DEFER(json_unref) json_t *handles = NULL;
-    TRY(webdriver_call(b->web, "/window/handles", NULL, &handles));
+    TRY(webdriver_send_command(b->web, "/window/handles", NULL, &handles));
     const size_t n = json_array_size(handles);
     const char  *last = json_string_value(json_array_get(handles, n - 1));
     if (last == NULL) return GZ_IO;
-    return strcmp(last, b->front) == 0 ? GZ_OK : set_front_window(b, last);
+    return strcmp(last, b->current_window) == 0 ? GZ_OK : switch_to_window(b, last);
 }
 
-/* If the first window has been closed, the oldest remaining one takes its role. A site may open its
- * own window and close ours. */
+/* If the browser's main window has been closed, the oldest remaining window becomes the main one. A
+ * website may open its own window and close the robot's. */
 static void update_main_window_handle(struct browser *b, const json_t *handles)
 {
     const char *oldest = json_string_value(json_array_get(handles, 0));
     JSON_EACH(handle, handles)
-        if (strcmp(json_string_value(handle), b->first) == 0) return;
-    if (oldest != NULL) (void)snprintf(b->first, sizeof b->first, "%s", oldest);
+        if (strcmp(json_string_value(handle), b->main_window) == 0) return;
+    if (oldest != NULL) (void)snprintf(b->main_window, sizeof b->main_window, "%s", oldest);
 }
 
 enum gz_err browser_close_other_windows(struct browser *b)
 {
     DEFER(json_unref) json_t *handles = NULL;
-    TRY(webdriver_call(b->web, "/window/handles", NULL, &handles));
+    TRY(webdriver_send_command(b->web, "/window/handles", NULL, &handles));
     update_main_window_handle(b, handles);
     JSON_EACH(item, handles) {
         const char *handle = json_string_value(item);
-        if (handle == NULL || strcmp(handle, b->first) == 0) continue;
-        TRY(set_front_window(b, handle));
+        if (handle == NULL || strcmp(handle, b->main_window) == 0) continue;
+        TRY(switch_to_window(b, handle));
         TRY(call_driver_accepting_dialogs(b, "/window", NULL, NULL));
     }
-    return set_front_window(b, b->first);
+    return switch_to_window(b, b->main_window);
 }
 
 /* Opens a new tab and clears cookies and all sites' storage, which can hold tokens too. Storage is
@@ -282,11 +286,11 @@ enum gz_err browser_reset(struct browser *b)
     TRY(call_driver_accepting_dialogs(b, "/window/new", tab, &opened));
     const char *handle = json_string_value(json_object_get(opened, "handle"));
     if (handle == NULL || strlen(handle) >= HANDLE_SIZE) return GZ_IO;
-    (void)snprintf(b->first, sizeof b->first, "%s", handle);
+    (void)snprintf(b->main_window, sizeof b->main_window, "%s", handle);
     TRY(browser_close_other_windows(b));
     TRY(webdriver_call_devtools(b->web, "Network.clearBrowserCookies", json_object(), NULL));
-    b->is_still = true;
-    if (b->has_been_out)
+    b->is_page_stable = true;
+    if (b->has_opened_url)
         TRY(webdriver_call_devtools(b->web, "Storage.clearDataForOrigin",
                                     json_pack("{s:s, s:s}", "origin", "*", "storageTypes", kept),
                                     NULL));
@@ -296,118 +300,124 @@ enum gz_err browser_reset(struct browser *b)
 /* --- Running scripts in the page -------------------------------------------------------------- */
 
 /* Waits until the page that the window has requested begins to arrive. */
-static enum gz_err await_page(struct browser *b)
+static enum gz_err wait_for_page_response(struct browser *b)
 {
     const int64_t until = clock_monotonic_ms() + PAGE_MS_MAX;
-    while (!b->is_still && page_loading_is_pending(b->web)) {
-        if (!goes_on(b)) return GZ_BUSY;
-        if (clock_monotonic_ms() >= until) return page_loading_give_up(b->web);
+    while (!b->is_page_stable && page_loading_is_pending(b->web)) {
+        if (!should_keep_waiting(b)) return GZ_BUSY;
+        if (clock_monotonic_ms() >= until) return page_loading_abort_as_timed_out(b->web);
     }
-    b->is_still = false;
+    b->is_page_stable = false;
     return GZ_OK;
 }
 
-/* Waits for the front window's page, blocks the resources that failed to load, and installs the
- * observer script. Call this before each request to the front window. */
-static enum gz_err prepare_page(struct browser *b)
+/* Waits for the current window's page, and blocks the resources that failed to load before. Also
+ * installs the script that observes the page's timers, requests and alerts. Call this before each
+ * request to the current window. */
+static enum gz_err prepare_page_for_scripts(struct browser *b)
 {
-    TRY(await_page(b));
-    TRY(page_loading_block_skipped_urls(&b->loading, b->web));
-    if (json_object_get(b->witnessed, b->front) != NULL) return GZ_OK;
-    TRY(page_script_install_observer(b->web));
-    return json_put(b->witnessed, b->front, json_true());
+    TRY(wait_for_page_response(b));
+    TRY(page_loading_block_stalled_urls(&b->loading, b->web));
+    if (json_object_get(b->observed_windows, b->current_window) != NULL) return GZ_OK;
+    TRY(page_script_install_activity_monitor(b->web));
+    return json_put(b->observed_windows, b->current_window, json_true());
 }
 
-static bool is_unanswered(const struct browser *b, enum gz_err e)
+static bool did_page_time_out(const struct browser *b, enum gz_err e)
 {
-    return e == GZ_MALFORMED && webdriver_timed_out(b->web);
+    return e == GZ_MALFORMED && webdriver_last_command_timed_out(b->web);
 }
 
 /* Returns the ID of the page frame that answered the robot's last script call. */
-static const char *last_answering_frame_id(const struct browser *b)
+static const char *frame_id_of_last_script_call(const struct browser *b)
 {
-    return b->frames.at == 0 ? b->front : page_frames_id(&b->frames, b->frames.at);
+    return b->frames.last_used_index == 0
+               ? b->current_window
+               : page_frames_id_at(&b->frames, b->frames.last_used_index);
 }
 
-/* Asks the page script whether the page has stopped changing: first in the window and, once that is
- * still, in its cross-origin frames. *answer comes from the first of them that is still changing,
- * or else from the last. */
+/* Asks the page script whether the page has stopped changing: first in the window and then, if that
+ * is stable, in its cross-origin frames. *answer comes from the first that is still changing, or
+ * else from the last. */
 static enum gz_err poll_page_state(struct browser *b, json_t **answer)
 {
     DEFER(json_unref)
-    json_t *arguments = json_pack("[i,o]", LOOK_MS, page_loading_skipped_urls(&b->loading));
-    TRY(prepare_page(b));
-    TRY(page_script_call(b->web, b->front, "arrive", arguments, answer));
-    TRY(page_loading_add_skipped_urls(&b->loading, *answer));
-    if (!json_member_flag(*answer, "hasFrames")) page_frames_forget(&b->frames);
+    json_t *arguments =
+        json_pack("[i,o]", ELEMENT_SEARCH_MS, page_loading_stalled_urls_json(&b->loading));
+    TRY(prepare_page_for_scripts(b));
+    TRY(page_script_call(b->web, b->current_window, "arrive", arguments, answer));
+    TRY(page_loading_remember_stalled_urls(&b->loading, *answer));
+    if (!json_member_flag(*answer, "hasFrames")) page_frames_clear(&b->frames);
     else if (json_member_flag(*answer, "isSettled"))
-        TRY(page_frames_find(&b->frames, b->web, b->front));
+        TRY(page_frames_rediscover(&b->frames, b->web, b->current_window));
     for (size_t i = 1; i < page_frames_count(&b->frames) && json_member_flag(*answer, "isSettled");
          i++) {
         json_decref(*answer);
         *answer = NULL;
-        TRY(page_script_call(b->web, page_frames_id(&b->frames, i), "arrive", arguments, answer));
-        TRY(page_loading_add_skipped_urls(&b->loading, *answer));
+        TRY(page_script_call(b->web, page_frames_id_at(&b->frames, i), "arrive", arguments,
+                             answer));
+        TRY(page_loading_remember_stalled_urls(&b->loading, *answer));
     }
     return GZ_OK;
 }
 
-/* Waits until the page stops changing, but at most SETTLE_MS_MAX; the flow's next step then waits
- * for the element that it needs. A page that is still loading gets PAGE_MS_MAX more, like a page
- * that has not arrived at all. */
+/* Waits until the page stops changing, but at most SETTLE_MS_MAX. A page that is still loading gets
+ * PAGE_MS_MAX more. If the page keeps changing, the flow's next step waits for the element that it
+ * needs. */
 static enum gz_err wait_until_page_stable(struct browser *b)
 {
     for (const int64_t begun = clock_monotonic_ms();;) {
         DEFER(json_unref) json_t *answer = NULL;
         const enum gz_err         e = poll_page_state(b, &answer);
-        if (e == GZ_IO || is_unanswered(b, e)) return e;
+        if (e == GZ_IO || did_page_time_out(b, e)) return e;
         if (e == GZ_MISSING) TRY(switch_to_newest_window(b));
-        b->is_still = e == GZ_OK && json_member_flag(answer, "isSettled");
-        b->has_failed = json_member_flag(answer, "hasFailed");
-        if (b->is_still) return GZ_OK;
-        if (!goes_on(b)) return GZ_BUSY;
+        b->is_page_stable = e == GZ_OK && json_member_flag(answer, "isSettled");
+        b->shows_error_page = json_member_flag(answer, "hasFailed");
+        if (b->is_page_stable) return GZ_OK;
+        if (!should_keep_waiting(b)) return GZ_BUSY;
         const int64_t waited = clock_monotonic_ms() - begun;
         if (!json_member_flag(answer, "isLoading") && waited >= SETTLE_MS_MAX) return GZ_OK;
-        if (waited >= PAGE_MS_MAX + SETTLE_MS_MAX) return page_loading_give_up(b->web);
+        if (waited >= PAGE_MS_MAX + SETTLE_MS_MAX) return page_loading_abort_as_timed_out(b->web);
         if (e != GZ_OK) pause_ms(POLL_MS); /* The page is being replaced. */
     }
 }
 
 /* Runs the action in the window, or in each frame if the page has cross-origin frames. */
-static enum gz_err run_action_in_frames(struct browser *b, const char *act, const json_t *options,
-                                        unsigned wait_ms, json_t **value)
+static enum gz_err run_action_in_window_or_frames(struct browser *b, const char *action,
+                                                  const json_t *options, unsigned wait_ms,
+                                                  json_t **value)
 {
-    TRY(prepare_page(b));
+    TRY(prepare_page_for_scripts(b));
     if (page_frames_count(&b->frames) == 0) {
-        DEFER(json_unref) json_t *arguments = json_pack("[s,O?,i]", act, options, (int)wait_ms);
-        TRY(page_script_call(b->web, b->front, "run", arguments, value));
+        DEFER(json_unref) json_t *arguments = json_pack("[s,O?,i]", action, options, (int)wait_ms);
+        TRY(page_script_call(b->web, b->current_window, "run", arguments, value));
         if (!json_member_flag(*value, "hasFrames")) return GZ_OK;
         json_decref(*value);
         *value = NULL;
     }
-    if (!page_frames_stays_in_last_frame(&b->frames, act, options))
-        TRY(page_frames_find(&b->frames, b->web, b->front));
-    TRY(page_frames_run_action(&b->frames, b->web, act, options, value));
+    if (!page_action_continues_in_same_frame(&b->frames, action, options))
+        TRY(page_frames_rediscover(&b->frames, b->web, b->current_window));
+    TRY(page_frames_run_action(&b->frames, b->web, action, options, value));
     if (wait_ms > 0 && json_member_flag(*value, "again") &&
         json_object_get(*value, "point") == NULL)
         pause_ms(FRAMES_POLL_MS);
     return GZ_OK;
 }
 
-static enum gz_err run_action_when_loaded(struct browser *b, const char *act, const json_t *options,
-                                          unsigned wait_ms, json_t **value)
+static enum gz_err run_action_when_loaded(struct browser *b, const char *action,
+                                          const json_t *options, unsigned wait_ms, json_t **value)
 {
-    TRY(run_action_in_frames(b, act, options, wait_ms, value));
+    TRY(run_action_in_window_or_frames(b, action, options, wait_ms, value));
     if (json_member_flag(*value, "isLoading")) {
         json_decref(*value);
         *value = NULL;
         TRY(wait_until_page_stable(b));
-        TRY(run_action_in_frames(b, act, options, wait_ms, value));
+        TRY(run_action_in_window_or_frames(b, action, options, wait_ms, value));
     }
-    b->is_still = json_is_object(*value) && !json_member_flag(*value, "again");
-    json_decref(b->where);
-    b->where = json_pack("{s:O?, s:O?}", "title", json_object_get(*value, "title"), "address",
-                         json_object_get(*value, "address"));
+    b->is_page_stable = json_is_object(*value) && !json_member_flag(*value, "again");
+    json_decref(b->location);
+    b->location = json_pack("{s:O?, s:O?}", "title", json_object_get(*value, "title"), "address",
+                            json_object_get(*value, "address"));
     return GZ_OK;
 }
 
@@ -416,17 +426,18 @@ static enum gz_err await_page_after_click(struct browser *b)
 {
     char before[HANDLE_SIZE];
     TRY(wait_until_page_stable(b));
-    memcpy(before, b->front, sizeof before);
+    memcpy(before, b->current_window, sizeof before);
     TRY(switch_to_newest_window(b));
-    return strcmp(before, b->front) == 0 ? GZ_OK : wait_until_page_stable(b);
+    return strcmp(before, b->current_window) == 0 ? GZ_OK : wait_until_page_stable(b);
 }
 
-/* Clicks with DevTools mouse events, because the driver's own click runs a script in the page's
- * context, which old libraries break. With isHover it only moves the pointer. */
-static enum gz_err click_at(struct browser *b, const json_t *point)
+/* Clicks with DevTools mouse events, because the driver's own click runs a script in the page,
+ * which old JavaScript libraries can break. If the point has the flag "isHover", only the pointer
+ * is moved. */
+static enum gz_err click_at_point(struct browser *b, const json_t *point)
 {
     static const char *const events[] = {"mouseMoved", "mousePressed", "mouseReleased"};
-    b->is_still = false;
+    b->is_page_stable = false;
     for (size_t i = 0; i < (json_member_flag(point, "isHover") ? 1 : COUNT_OF(events)); i++) {
         json_t *event = json_pack("{s:s, s:O, s:O, s:s, s:i}", "type", events[i], "x",
                                   json_object_get(point, "x"), "y", json_object_get(point, "y"),
@@ -451,14 +462,14 @@ static enum gz_err convert_point_to_window_coords(struct browser *b, json_t *ans
     return e == GZ_IO ? e : GZ_OK;
 }
 
-/* Runs the action once. *is_over is set if the answer is final. A page that is being replaced gives
- * no answer, which is not an error. */
-static enum gz_err try_page_action_once(struct browser *b, const char *act, const json_t *options,
-                                        unsigned wait_ms, json_t **value, bool *is_over,
-                                        int *errors)
+/* Runs the page action once, and sets *is_finished if it need not be repeated. A page that is being
+ * replaced gives no answer, which is not an error. */
+static enum gz_err try_page_action_once(struct browser *b, const char *action,
+                                        const json_t *options, unsigned wait_ms, json_t **value,
+                                        bool *is_finished, int *errors)
 {
-    const enum gz_err e = run_action_when_loaded(b, act, options, wait_ms, value);
-    if (e == GZ_IO || e == GZ_MEMORY || is_unanswered(b, e)) return e;
+    const enum gz_err e = run_action_when_loaded(b, action, options, wait_ms, value);
+    if (e == GZ_IO || e == GZ_MEMORY || did_page_time_out(b, e)) return e;
     if (e == GZ_MISSING) return switch_to_newest_window(b);
     if (e == GZ_MALFORMED && ++*errors > SCRIPT_ERRORS_MAX) return e;
     if (e != GZ_OK) return GZ_OK;
@@ -466,37 +477,37 @@ static enum gz_err try_page_action_once(struct browser *b, const char *act, cons
     const json_t *point = json_object_get(*value, "point");
     const bool    again = json_member_flag(*value, "again") || json_is_null(point);
     if (json_is_object(point)) {
-        TRY(click_at(b, point));
+        TRY(click_at_point(b, point));
         if (!json_member_flag(*value, "isQuick")) TRY(await_page_after_click(b));
     }
-    *is_over = !again;
+    *is_finished = !again;
     return GZ_OK;
 }
 
-static void append_text_list(const json_t *list, const char *before, struct buf *why)
+static void append_text_list(const json_t *list, const char *prefix, struct buf *why)
 {
     for (size_t i = 0; i < json_array_size(list); i++)
-        (void)buf_addf(why, "%s%s", i == 0 ? before : "、",
+        (void)buf_addf(why, "%s%s", i == 0 ? prefix : "、",
                        json_string_value(json_array_get(list, i)));
 }
 
 /* Adds to *why the names of the elements that the page script did not find, or the script's own
  * reason. */
-static void say_missing(const json_t *value, struct buf *why)
+static void append_missing_elements_reason(const json_t *value, struct buf *why)
 {
     const json_t *missing = json_object_get(value, "missing");
-    const char   *said = json_string_value(json_object_get(value, "why"));
-    /* If the page gave no answer, a reason must still be reported. A failure without a reason would
-     * be taken for the end of a paged table. */
-    if (!json_is_object(value)) said = "网页正在跳转，无响应";
-    if (said != NULL) (void)buf_add_str(why, said);
-    if (said != NULL || json_array_size(missing) == 0) return;
+    const char   *reason = json_string_value(json_object_get(value, "why"));
+    /* If the page gave no answer, a reason must still be reported, because a failure without a
+     * reason would be taken for the end of a paginated table. */
+    if (!json_is_object(value)) reason = "网页正在跳转，无响应";
+    if (reason != NULL) (void)buf_add_str(why, reason);
+    if (reason != NULL || json_array_size(missing) == 0) return;
     append_text_list(missing, "页面上未找到：", why);
 }
 
-static void explain_foreign_frame(const struct browser *b, struct buf *why)
+static void explain_refused_cross_origin_frame(const struct browser *b, struct buf *why)
 {
-    const char *origin = json_string_value(b->frames.withheld);
+    const char *origin = json_string_value(b->frames.refused_origin);
     if (origin == NULL) return;
     (void)buf_addf(why,
                    "。页面中有其他地址的框架，机器人不会在其中填写。如该框架属于本系统，"
@@ -512,7 +523,7 @@ static enum gz_err check_page_script_error(const json_t *value, struct buf *why)
     return refuse(why, GZ_CONFLICT, reason);
 }
 
-enum gz_err browser_run_page_action(struct browser *b, const char *act, const json_t *options,
+enum gz_err browser_run_page_action(struct browser *b, const char *action, const json_t *options,
                                     unsigned wait_ms, json_t **answer, struct buf *why)
 {
     DEFER(json_unref) json_t *value = NULL;
@@ -522,16 +533,18 @@ enum gz_err browser_run_page_action(struct browser *b, const char *act, const js
         json_decref(value);
         value = NULL;
         const int64_t     left = until - clock_monotonic_ms();
-        const unsigned    look = left > LOOK_MS ? LOOK_MS : left < 0 ? 0 : (unsigned)left;
+        const unsigned    search_ms = left > ELEMENT_SEARCH_MS ? ELEMENT_SEARCH_MS
+                                      : left < 0               ? 0
+                                                               : (unsigned)left;
         const enum gz_err e =
-            try_page_action_once(b, act, options, look, &value, &is_over, &errors);
-        if (e == GZ_MALFORMED) say_refusal(b, why);
+            try_page_action_once(b, action, options, search_ms, &value, &is_over, &errors);
+        if (e == GZ_MALFORMED) append_driver_error_reason(b, why);
         TRY(e);
         if (is_over) break;
-        if (!goes_on(b)) return GZ_BUSY;
+        if (!should_keep_waiting(b)) return GZ_BUSY;
         if (clock_monotonic_ms() >= until) {
-            say_missing(value, why);
-            explain_foreign_frame(b, why);
+            append_missing_elements_reason(value, why);
+            explain_refused_cross_origin_frame(b, why);
             return GZ_MISSING;
         }
         if (json_is_object(json_object_get(value, "point"))) continue;
@@ -549,39 +562,41 @@ enum gz_err browser_open_url(struct browser *b, const char *url, struct buf *why
 {
     DEFER(json_unref) json_t *body = json_pack("{s:s}", "url", url);
     enum gz_err               e = GZ_OK;
-    b->has_been_out = true;
+    b->has_opened_url = true;
     for (int tries = 0; e == GZ_OK && tries < TRIES_MAX; tries++) {
-        (void)!page_loading_block_skipped_urls(&b->loading, b->web);
-        const size_t given_up = json_array_size(b->loading.files);
-        b->is_still = false;
+        (void)!page_loading_block_stalled_urls(&b->loading, b->web);
+        const size_t given_up = json_array_size(b->loading.skipped_scripts_and_css);
+        b->is_page_stable = false;
         e = call_driver_accepting_dialogs(b, "/url", body, NULL);
         if (e == GZ_OK) e = wait_until_page_stable(b);
-        if (b->is_handing_in || json_array_size(b->loading.files) == given_up) break;
+        if (b->is_submitting || json_array_size(b->loading.skipped_scripts_and_css) == given_up)
+            break;
     }
-    if (e == GZ_MALFORMED) say_refusal(b, why);
+    if (e == GZ_MALFORMED) append_driver_error_reason(b, why);
     TRY(e);
-    return b->has_failed ? browser_check_for_error_page(b, why) : GZ_OK;
+    return b->shows_error_page ? browser_check_for_error_page(b, why) : GZ_OK;
 }
 
 enum gz_err browser_check_for_error_page(struct browser *b, struct buf *why)
 {
-    enum gz_err e = await_page(b);
-    if (e == GZ_MALFORMED) say_refusal(b, why);
+    enum gz_err e = wait_for_page_response(b);
+    if (e == GZ_MALFORMED) append_driver_error_reason(b, why);
     TRY(e);
-    /* Legacy systems still work with a broken banner or hidden frame, so not every failed frame is
-     * an error. */
-    e = page_loading_check_error_page(b->web, b->frames.has_gap ? b->frames.origins : NULL, why);
-    b->has_distrusted |= e == GZ_DENIED;
+    /* Legacy sites still work if a banner or a hidden frame fails to load, so not every failed
+     * frame is an error. */
+    e = page_loading_check_error_page(b->web,
+                                      b->frames.has_unusable_frame ? b->frames.origins : NULL, why);
+    b->has_rejected_certificate |= e == GZ_DENIED;
     return e == GZ_DENIED ? GZ_MALFORMED : e;
 }
 
 enum gz_err browser_back(struct browser *b, struct buf *why)
 {
     DEFER(json_unref) json_t *none = json_object();
-    b->is_still = false;
+    b->is_page_stable = false;
     enum gz_err e = call_driver_accepting_dialogs(b, "/back", none, NULL);
     if (e == GZ_OK) e = wait_until_page_stable(b);
-    if (e == GZ_MALFORMED) say_refusal(b, why);
+    if (e == GZ_MALFORMED) append_driver_error_reason(b, why);
     return e;
 }
 
@@ -597,10 +612,11 @@ static bool is_download_still_expected(struct browser *b)
            json_member_flag(answer, "isAwaited");
 }
 
-/* Waits as long as the download progresses, because a branch's line is slow and a file may be
- * large. After a broken connection, the browser deletes the partial file and retries by itself. */
-static enum gz_err receive_file(struct browser *b, unsigned wait_ms, struct buf *path,
-                                struct buf *name, struct buf *why)
+/* Waits for a download as long as it makes progress, because a branch's network is slow and a file
+ * may be large. After a broken connection, the browser deletes the partial file and retries by
+ * itself. */
+static enum gz_err wait_for_download(struct browser *b, unsigned wait_ms, struct buf *path,
+                                     struct buf *name, struct buf *why)
 {
     const int64_t begun = clock_monotonic_ms();
     int64_t       until = begun + wait_ms;
@@ -617,12 +633,12 @@ static enum gz_err receive_file(struct browser *b, unsigned wait_ms, struct buf 
             until = now + EXPORT_POLL_MS;
         if (now >= until || now >= begun + FILE_MS_MAX) {
             (void)buf_add_str(why, has_begun ? "文件下载中断" : "文件下载失败");
-            if (page_loading_is_pending(b->web) && page_loading_give_up(b->web) == GZ_IO)
+            if (page_loading_is_pending(b->web) && page_loading_abort_as_timed_out(b->web) == GZ_IO)
                 return GZ_IO;
             return GZ_MISSING;
         }
         if (!browser_has_disk_space(b->o.folder, why)) return GZ_IO;
-        if (!goes_on(b)) return GZ_BUSY;
+        if (!should_keep_waiting(b)) return GZ_BUSY;
         pause_ms(POLL_MS);
     }
     return GZ_OK;
@@ -635,38 +651,40 @@ enum gz_err browser_download(struct browser *b, const json_t *options, unsigned 
     const int64_t             until = clock_monotonic_ms() + wait_ms;
     TRY(browser_downloads_clear(b->downloads));
     for (int errors = 0;;) { /* Find and click the element, without waiting for a new page. */
-        const enum gz_err e = run_action_when_loaded(b, "click", options, LOOK_MS, &answer);
+        const enum gz_err e =
+            run_action_when_loaded(b, "click", options, ELEMENT_SEARCH_MS, &answer);
         if (e == GZ_IO || (e == GZ_MALFORMED && ++errors > SCRIPT_ERRORS_MAX)) return e;
         if (e == GZ_OK) TRY(check_page_script_error(answer, why));
         if (e == GZ_OK) TRY(convert_point_to_window_coords(b, answer));
         if (e == GZ_OK && json_is_object(json_object_get(answer, "point"))) {
-            const enum gz_err clicked = click_at(b, json_object_get(answer, "point"));
-            if (clicked == GZ_MALFORMED) say_refusal(b, why);
+            const enum gz_err clicked = click_at_point(b, json_object_get(answer, "point"));
+            if (clicked == GZ_MALFORMED) append_driver_error_reason(b, why);
             TRY(clicked);
             if (!json_member_flag(answer, "again")) break;
         }
         if (clock_monotonic_ms() >= until) return GZ_MISSING;
-        if (!goes_on(b)) return GZ_BUSY;
+        if (!should_keep_waiting(b)) return GZ_BUSY;
         json_decref(answer);
         answer = NULL;
         pause_ms(POLL_MS);
     }
-    TRY(receive_file(b, wait_ms, path, name, why));
+    TRY(wait_for_download(b, wait_ms, path, name, why));
     DEFER(json_unref) json_t *none = json_array();
     DEFER(json_unref) json_t *nothing = NULL;
-    if (prepare_page(b) == GZ_OK)
-        (void)!page_script_call(b->web, last_answering_frame_id(b), "stays", none, &nothing);
+    if (prepare_page_for_scripts(b) == GZ_OK)
+        (void)!page_script_call(b->web, frame_id_of_last_script_call(b), "stays", none, &nothing);
     return switch_to_newest_window(b);
 }
 
 enum gz_err browser_attach_files(struct browser *b, const json_t *paths, struct buf *why)
 {
-    const enum gz_err e = page_script_attach_files(b->web, last_answering_frame_id(b), paths, why);
+    const enum gz_err e =
+        page_script_attach_files(b->web, frame_id_of_last_script_call(b), paths, why);
     if (e == GZ_MALFORMED) (void)buf_add(why, webdriver_error_text(b->web));
     return e;
 }
 
-static enum gz_err decode_picture(const json_t *value, struct buf *png)
+static enum gz_err decode_base64_screenshot(const json_t *value, struct buf *png)
 {
     const struct bytes text = json_string_bytes(value);
     png->n = 0;
@@ -682,7 +700,7 @@ static enum gz_err mask_personal_data(struct browser *b, const json_t *names)
     for (int tries = 0; tries < TRIES_MAX; tries++) {
         DEFER(json_unref) json_t *covered = NULL;
         const enum gz_err         e = run_action_when_loaded(b, "cover", options, 0, &covered);
-        if (e == GZ_IO || is_unanswered(b, e)) return e;
+        if (e == GZ_IO || did_page_time_out(b, e)) return e;
         if (e == GZ_OK && json_is_object(covered) && !json_member_flag(covered, "again"))
             return GZ_OK;
     }
@@ -692,14 +710,14 @@ static enum gz_err mask_personal_data(struct browser *b, const json_t *names)
 enum gz_err browser_masked_screenshot(struct browser *b, const json_t *names, struct buf *png)
 {
     DEFER(json_unref) json_t *value = NULL;
-    /* Use DevTools' fast encoding. The driver's screenshot command compresses hard, which
-     * screenshot_shrink would only repeat. */
+    /* Use DevTools' fast PNG encoding instead of the driver's slow, strong compression, because the
+     * screenshot is compressed again afterwards anyway. */
     DEFER(json_unref)
     json_t *wanted = json_pack("{s:s, s:{s:s, s:b}}", "cmd", "Page.captureScreenshot", "params",
                                "format", "png", "optimizeForSpeed", 1);
     TRY(mask_personal_data(b, names));
-    TRY(webdriver_call(b->web, "/goog/cdp/execute", wanted, &value));
-    TRY(decode_picture(json_object_get(value, "data"), png));
+    TRY(webdriver_send_command(b->web, "/goog/cdp/execute", wanted, &value));
+    TRY(decode_base64_screenshot(json_object_get(value, "data"), png));
     return screenshot_shrink(png);
 }
 
@@ -707,11 +725,11 @@ enum gz_err browser_element_screenshot(struct browser *b, struct buf *png)
 {
     DEFER(json_unref) json_t *box = NULL;
     DEFER(json_unref) json_t *value = NULL;
-    TRY(page_script_element_bounds(b->web, last_answering_frame_id(b), &box));
+    TRY(page_script_element_bounds(b->web, frame_id_of_last_script_call(b), &box));
     TRY(page_frames_to_window_coords(&b->frames, b->web, &box));
     TRY(webdriver_call_devtools(b->web, "Page.captureScreenshot",
                                 json_pack("{s:s, s:O}", "format", "png", "clip", box), &value));
-    return decode_picture(json_object_get(value, "data"), png);
+    return decode_base64_screenshot(json_object_get(value, "data"), png);
 }
 
 /* Returns true if this performance-log message shows a page from another machine. The browser's
@@ -737,8 +755,8 @@ enum gz_err browser_loaded_only_local_pages(struct browser *b, bool *is_local)
 {
     DEFER(json_unref) json_t *wanted = json_pack("{s:s}", "type", "performance");
     DEFER(json_unref) json_t *entries = NULL;
-    TRY(webdriver_call(b->web, "/se/log", wanted, &entries));
-    *is_local = page_frames_are_local(&b->frames);
+    TRY(webdriver_send_command(b->web, "/se/log", wanted, &entries));
+    *is_local = page_frames_are_all_on_loopback(&b->frames);
     JSON_EACH(entry, entries) {
         if (is_page_from_remote_host(json_string_value(json_object_get(entry, "message"))))
             *is_local = false;
@@ -746,15 +764,15 @@ enum gz_err browser_loaded_only_local_pages(struct browser *b, bool *is_local)
     return GZ_OK;
 }
 
-const json_t *browser_location(const struct browser *b)
+const json_t *browser_page_title_and_url(const struct browser *b)
 {
-    return b->where;
+    return b->location;
 }
 
 json_t *browser_take_dialog_texts(struct browser *b)
 {
-    json_t *said = webdriver_dialog_texts(b->web);
-    json_t *taken = json_copy(said);
-    json_array_clear(said);
+    json_t *texts = webdriver_dialog_texts(b->web);
+    json_t *taken = json_copy(texts);
+    json_array_clear(texts);
     return taken;
 }

@@ -11,13 +11,14 @@ struct browser_options {
     const char *program; /* The Chromium executable. */
     /* The folder for the browser's profile and downloads, which both start empty. */
     const char *folder;
-    const char *site_roots; /* The bank's own CA certificates (site_ca_certificates.h); NULL or ""
-                               if none. */
+    const char *ca_certificates; /* The bank's own CA certificates (site_ca_certificates.h); NULL or
+                               "" if none. */
     bool        is_visible;
-    bool        sends_once; /* Never resend a request. This is slower (browser_no_resend.h). */
-    bool notes_servers;     /* Log the servers' addresses, for browser_loaded_only_local_pages. */
+    bool never_resends; /* Never resend a request. This is slower (browser_resend_prevention.h). */
+    bool logs_server_addresses; /* Log the servers' addresses, for browser_loaded_only_local_pages.
+                                 */
     /* The browser calls this while it waits, and aborts if the result is false. May be NULL. */
-    bool (*goes_on)(void *ctx);
+    bool (*should_continue)(void *ctx);
     void *ctx;
 };
 /* Returns GZ_MISSING, with the reason in *why, if the browser cannot start on this machine.
@@ -27,36 +28,37 @@ enum gz_err browser_open(const struct browser_options *o, struct browser **out, 
 void        browser_close(struct browser **b);     /* Use with DEFER. */
 const char *browser_name(const struct browser *b); /* Returns the browser's name and version. */
 /* Returns true if the browser has exited or stopped responding. The caller must then close it. */
-bool        browser_is_gone(const struct browser *b);
+bool        browser_has_exited_or_hung(const struct browser *b);
 
-/* Call this before each run of a flow. `origins` (site_address.h) lists the target system's
- * origins, and decides which cross-origin frames the robot may use. */
-void browser_begin_run(struct browser *b, json_t *origins);
-/* From now until the run ends, browser_open_url never requests a URL twice, because the request may
- * submit a filing. */
-void browser_begin_submitting(struct browser *b);
+/* Call this before each run of a robot's script (flow). `origins` (website_url_origins.h) lists the
+ * target website's origins, and decides which cross-origin frames the robot may use. */
+void browser_begin_flow_run(struct browser *b, json_t *origins);
+/* Until the current robot flow ends, browser_open_url never requests a URL twice, because the
+ * request may submit a filing to a court. */
+void browser_disable_url_retries(struct browser *b);
 /* Retries, with more time, the scripts and style sheets that were skipped because they did not
  * load. Returns false if there are none, or if this run has already retried them. */
-bool browser_retry_resources(struct browser *b);
+bool browser_retry_unloaded_scripts_and_css(struct browser *b);
 /* Returns true if a site's certificate was rejected in this run. A retry would not help. */
 bool browser_rejected_certificate(const struct browser *b);
 
-/* All following functions share these errors: GZ_MISSING if the item named in *why was not found in
- * time, GZ_BUSY if goes_on returned false, and GZ_IO if the browser is gone. */
+/* This function and the following ones share these errors: GZ_MISSING if the item named in *why was
+ * not found in time, GZ_BUSY if should_continue returned false, and GZ_IO if the browser is
+ * gone. */
 
 enum gz_err   browser_open_url(struct browser *b, const char *url, struct buf *why);
 enum gz_err   browser_back(struct browser *b, struct buf *why); /* Goes to the previous page. */
 /* Returns GZ_MALFORMED, with the reason in *why, if the window or a frame shows the browser's error
  * page. Finding the cause may navigate away from that page. */
 enum gz_err   browser_check_for_error_page(struct browser *b, struct buf *why);
-/* Has the robot's script in the page (web/robot/run.js) repeat the action `act` until it succeeds,
- * and clicks wherever the script asks. If `answer` is not NULL, it receives a new reference.
+/* Lets the robot's script in the page (web/robot/run.js) repeat the action until it succeeds, and
+ * clicks wherever the script asks. If `answer` is not NULL, it receives a new reference.
  * GZ_CONFLICT means that the script found a problem that needs a person. */
-enum gz_err   browser_run_page_action(struct browser *b, const char *act, const json_t *options,
+enum gz_err   browser_run_page_action(struct browser *b, const char *action, const json_t *options,
                                       unsigned wait_ms, json_t **answer, struct buf *why);
 /* Returns {"title","address"} of the page that answered last, or NULL if none has. The address ends
  * with the path, since the query may name a person. Valid until the next request to the page. */
-const json_t *browser_location(const struct browser *b);
+const json_t *browser_page_title_and_url(const struct browser *b);
 /* Clicks to download a file. *path receives its local path, and *name the site's name for it.
  * `wait_ms` is the longest time without progress, extended to some minutes while the server is
  * still generating the file. A full disk also gives GZ_IO. */
@@ -66,8 +68,8 @@ enum gz_err   browser_download(struct browser *b, const json_t *options, unsigne
  * `paths` is an array of strings. */
 enum gz_err   browser_attach_files(struct browser *b, const json_t *paths, struct buf *why);
 /* Finds out whether all pages loaded since the previous call came from this machine. It checks both
- * the IP addresses and the host names, since a proxy may be in between. All origins of the run
- * (browser_begin_run) must be local too. */
+ * the IP addresses and the host names, since a proxy may be in between. The origins that were
+ * declared for the flow's run must be local too. */
 enum gz_err   browser_loaded_only_local_pages(struct browser *b, bool *is_local);
 /* Takes a PNG screenshot of the window in a few shades of grey, with personal data masked. `names`
  * lists more texts to mask. */

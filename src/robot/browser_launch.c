@@ -1,16 +1,16 @@
 #include "robot/browser_launch.h"
 
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 #include "robot/site_ca_certificates.h"
 
 enum { ALLOW = 1 /* Chromium's ContentSetting value for "allow". */ };
 
 enum gz_err browser_launch_driver(const struct browser_options *o, const char *profile,
-                                  struct driver_process *out, struct buf *why)
+                                  struct chromedriver_process *out, struct buf *why)
 {
-    const bool has_roots = o->site_roots != NULL && *o->site_roots != 0;
-    if (has_roots) TRY(site_ca_certificates_install(o->site_roots, profile, why));
-    return driver_process_start(o->driver, has_roots ? profile : NULL, out, why);
+    const bool has_roots = o->ca_certificates != NULL && *o->ca_certificates != 0;
+    if (has_roots) TRY(site_ca_certificates_install(o->ca_certificates, profile, why));
+    return chromedriver_process_start(o->driver, has_roots ? profile : NULL, out, why);
 }
 
 enum gz_err browser_launch_add_capabilities(json_t *capabilities)
@@ -19,8 +19,9 @@ enum gz_err browser_launch_add_capabilities(json_t *capabilities)
         /* Bilingual sites choose their language by the Accept-Language header, not by the browser's
          * UI language. */
         "--accept-lang=zh-CN,zh",
-        /* The driver can reach only frames in the window's own process. The headless shell has no
-         * site isolation anyway, and the same-origin policy still applies. */
+        /* Site isolation is disabled because chromedriver can reach only frames in the window's own
+         * process. Chromium's headless shell has no site isolation anyway, and the same-origin
+         * policy still applies. */
         "--disable-site-isolation-trials",
     };
     json_t *chromium = json_object_get(capabilities, "goog:chromeOptions");

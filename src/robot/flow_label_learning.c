@@ -1,28 +1,29 @@
 #include "robot/flow_label_learning.h"
 
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 
-/* Asks the person to identify missing page labels, and stops after the first one learned, since
- * each new label changes the likeliest match for the rest. */
+/* Asks the person which page labels stand for the missing ones. Stops after one label has been
+ * learned, because each new label changes the likeliest matches for the others. */
 static enum gz_err learn_one_label(struct flow_runner *p, const struct flow_action *a,
-                                   const json_t *lacks, enum flow_label_prompt_result *lesson)
+                                   const json_t                  *missing_labels,
+                                   enum flow_label_prompt_result *result)
 {
-    const struct flow_label_prompt *teacher = p->play->host->teacher;
-    *lesson = LESSON_NONE;
-    for (size_t i = 0; i < json_array_size(lacks) && *lesson == LESSON_NONE; i++)
-        TRY(teacher->choose(teacher->ctx, a->line, json_array_get(lacks, i), lesson));
+    const struct flow_label_prompt *teacher = p->execution->callbacks->label_prompt;
+    *result = LABEL_PROMPT_NO_MATCH;
+    for (size_t i = 0; i < json_array_size(missing_labels) && *result == LABEL_PROMPT_NO_MATCH; i++)
+        TRY(teacher->choose(teacher->ctx, a->line, json_array_get(missing_labels, i), result));
     return GZ_OK;
 }
 
 /* Fills in only the form fields whose labels are known for certain. A choice in a form can reveal
  * more fields, and the person must be asked about those before anything is typed into them. */
 static enum gz_err fill_recognised_fields(struct flow_runner *p, const struct flow_action *a,
-                                          const json_t *sure)
+                                          const json_t *field_names)
 {
     DEFER(buf_fini) struct buf none = {0};
     DEFER(json_unref) json_t  *options = json_pack("{s:[], s:b}", "fields", "all", false);
-    JSON_EACH(item, sure) {
+    JSON_EACH(item, field_names) {
         const char *name = json_string_value(item);
         json_array_append_new(
             json_object_get(options, "fields"),
@@ -35,18 +36,18 @@ static enum gz_err fill_recognised_fields(struct flow_runner *p, const struct fl
 }
 
 enum gz_err flow_ask_about_unknown_labels(struct flow_runner *p, const struct flow_action *a,
-                                          enum label_survey_moment when, bool *is_taught)
+                                          enum label_search_timing when, bool *has_learned_label)
 {
     size_t filled = 0;
-    *is_taught = false;
+    *has_learned_label = false;
     for (;;) {
         DEFER(json_unref) json_t     *found = NULL;
         enum flow_label_prompt_result lesson;
-        TRY(flow_survey_page_labels(p, a, when, &found));
+        TRY(flow_find_labels_missing_on_page(p, a, when, &found));
         TRY(learn_one_label(p, a, json_object_get(found, "lacks"), &lesson));
-        *is_taught |= lesson == LESSON_TAUGHT;
-        if (when == SURVEY_BEFORE) when = SURVEY_NOW;
-        if (lesson != LESSON_NONE) continue;
+        *has_learned_label |= lesson == LABEL_PROMPT_LEARNED;
+        if (when == LABEL_SEARCH_BEFORE_STEP) when = LABEL_SEARCH_NOW;
+        if (lesson != LABEL_PROMPT_NO_MATCH) continue;
         const json_t *sure = json_object_get(found, "sure");
         if (json_array_size(sure) <= filled) return GZ_OK;
         filled = json_array_size(sure);

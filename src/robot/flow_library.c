@@ -10,14 +10,14 @@
 #include "host/folder_list.h"
 #include "host/host.h"
 #include "robot/built_in_flows.h"
-#include "robot/flow_punctuation.h"
+#include "robot/flow_punctuation_check.h"
 
 enum { ID_SIZE = 65 };
 
 struct flow_library {
-    struct dictionary *words;
-    struct suit_terms *terms;
-    size_t             n;
+    struct label_dictionary *dictionary;
+    struct suit_vocabulary  *terms;
+    size_t                   n;
     struct {
         char         id[ID_SIZE];
         struct flow *flow;
@@ -25,7 +25,7 @@ struct flow_library {
 };
 
 /* Turns "flows/court-status.yaml" into "court-status". Returns false for other file types. */
-static bool take_id(const char *path, char out[ID_SIZE])
+static bool flow_id_from_path(const char *path, char out[ID_SIZE])
 {
     const char  *slash = strrchr(path, '/');
     const char  *name = slash == NULL ? path : slash + 1;
@@ -37,15 +37,15 @@ static bool take_id(const char *path, char out[ID_SIZE])
 
 /* Adds one file to the library of flows. After GZ_MALFORMED the caller still reads the other files,
  * to report all errors. */
-static enum gz_err add_file(struct flow_library *s, const char *path, struct bytes text,
-                            struct buf *why)
+static enum gz_err add_yaml_file_to_library(struct flow_library *s, const char *path,
+                                            struct bytes text, struct buf *why)
 {
     char id[ID_SIZE];
-    if (!take_id(path, id)) return GZ_OK;
-    if (strcmp(id, "words") == 0) return dictionary_new(path, text, &s->words, why);
-    if (strcmp(id, "suit-terms") == 0) return suit_terms_new(path, text, &s->terms, why);
+    if (!flow_id_from_path(path, id)) return GZ_OK;
+    if (strcmp(id, "words") == 0) return label_dictionary_parse(path, text, &s->dictionary, why);
+    if (strcmp(id, "suit-terms") == 0) return suit_vocabulary_parse(path, text, &s->terms, why);
     if (s->n == FLOW_LIBRARY_MAX) return GZ_LIMIT;
-    TRY(flow_new(path, text, &s->list[s->n].flow, why));
+    TRY(flow_parse_yaml(path, text, &s->list[s->n].flow, why));
     memcpy(s->list[s->n++].id, id, sizeof id);
     return GZ_OK;
 }
@@ -53,7 +53,7 @@ static enum gz_err add_file(struct flow_library *s, const char *path, struct byt
 static int is_flow_file(const struct dirent *entry)
 {
     char id[ID_SIZE];
-    return entry->d_name[0] != '.' && take_id(entry->d_name, id);
+    return entry->d_name[0] != '.' && flow_id_from_path(entry->d_name, id);
 }
 
 /* Logs likely punctuation mistakes. The file still loads, but the warning comes sooner than a
@@ -61,7 +61,7 @@ static int is_flow_file(const struct dirent *entry)
 static enum gz_err log_punctuation_mistakes(const char *path, struct bytes text)
 {
     DEFER(buf_fini) struct buf defects = {0}, notices = {0};
-    TRY(flow_punctuation_check(path, text, &defects, &notices));
+    TRY(flow_check_full_width_punctuation(path, text, &defects, &notices));
     struct bytes rest = buf_bytes(&defects);
     for (struct bytes line; bytes_take_line(&rest, &line);)
         log_line(LOG_WARNING, "flows", "%.*s", (int)line.n, (const char *)line.p);
@@ -77,7 +77,7 @@ static enum gz_err load_flows_from_folder(struct flow_library *s, const char *fo
         char                       path[PATH_MAX];
         TRY(path_join(folder, files->entries[i]->d_name, path, sizeof path));
         enum gz_err e = file_read(path, FLOW_FILE_MAX, &text);
-        if (e == GZ_OK) e = add_file(s, path, buf_bytes(&text), why);
+        if (e == GZ_OK) e = add_yaml_file_to_library(s, path, buf_bytes(&text), why);
         if (e == GZ_OK) e = log_punctuation_mistakes(path, buf_bytes(&text));
         if (e != GZ_OK) end = e;
     }
@@ -87,17 +87,18 @@ static enum gz_err load_flows_from_folder(struct flow_library *s, const char *fo
 static enum gz_err load_built_in_flows(struct flow_library *s, struct buf *why)
 {
     for (size_t i = 0; i < built_in_flows_n; i++)
-        TRY(add_file(s, built_in_flows[i].name, built_in_flows[i].content, why));
+        TRY(add_yaml_file_to_library(s, built_in_flows[i].name, built_in_flows[i].content, why));
     return GZ_OK;
 }
 
 /* Loads the built-in table that translates bank values into lawsuit terms, if the flows folder has
  * no suit-terms.yaml. */
-static enum gz_err load_default_suit_terms(struct flow_library *s, struct buf *why)
+static enum gz_err load_default_suit_vocabulary(struct flow_library *s, struct buf *why)
 {
     for (size_t i = 0; i < built_in_flows_n && s->terms == NULL; i++)
         if (strstr(built_in_flows[i].name, "suit-terms") != NULL)
-            TRY(add_file(s, built_in_flows[i].name, built_in_flows[i].content, why));
+            TRY(add_yaml_file_to_library(s, built_in_flows[i].name, built_in_flows[i].content,
+                                         why));
     return GZ_OK;
 }
 
@@ -111,7 +112,7 @@ enum gz_err flow_library_open(const char *folder, struct flow_library **out, str
     else {
         TRY(e);
         TRY(load_flows_from_folder(s, folder, &files, why));
-        TRY(load_default_suit_terms(s, why));
+        TRY(load_default_suit_vocabulary(s, why));
     }
     *out = s;
     s = NULL;
@@ -122,18 +123,18 @@ void flow_library_close(struct flow_library **s)
 {
     if (*s == NULL) return;
     for (size_t i = 0; i < (*s)->n; i++) flow_free(&(*s)->list[i].flow);
-    dictionary_free(&(*s)->words);
-    suit_terms_free(&(*s)->terms);
+    label_dictionary_free(&(*s)->dictionary);
+    suit_vocabulary_free(&(*s)->terms);
     free(*s);
     *s = NULL;
 }
 
-const struct dictionary *flow_library_dictionary(const struct flow_library *s)
+const struct label_dictionary *flow_library_dictionary(const struct flow_library *s)
 {
-    return s->words;
+    return s->dictionary;
 }
 
-const struct suit_terms *flow_library_suit_terms(const struct flow_library *s)
+const struct suit_vocabulary *flow_library_suit_vocabulary(const struct flow_library *s)
 {
     return s->terms;
 }

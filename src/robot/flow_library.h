@@ -1,9 +1,9 @@
 /* All of a bank's flows with their dictionary. They come from a folder, or from the built-in files
  * if that folder is missing or has none. Read-only once opened. */
 #pragma once
-#include "robot/flow.h"
-#include "robot/suit_terms.h"
-#include "robot/dictionary.h"
+#include "robot/flow_definition.h"
+#include "robot/suit_vocabulary.h"
+#include "robot/label_dictionary.h"
 
 enum { FLOW_LIBRARY_MAX = 200 }; /* The most flows that a library holds. */
 
@@ -11,13 +11,15 @@ struct flow_library;
 /* Loads all flows and their dictionary. Returns GZ_MALFORMED if a file is invalid, with all errors
  * in *why. */
 enum gz_err flow_library_open(const char *folder, struct flow_library **out, struct buf *why);
-void        flow_library_close(struct flow_library **s); /* Use with DEFER. */
-const struct dictionary *flow_library_dictionary(const struct flow_library *s);
-const struct suit_terms *flow_library_suit_terms(const struct flow_library *s);
-size_t                   flow_library_count(const struct flow_library *s);
+/* Destructor, for scope-exit cleanup with DEFER. */
+void        flow_library_close(struct flow_library **s);
+const struct label_dictionary *flow_library_dictionary(const struct flow_library *s);
+const struct suit_vocabulary  *flow_library_suit_vocabulary(const struct flow_library *s);
+size_t                         flow_library_count(const struct flow_library *s);
 /* Returns the flow at index i. *id receives its file name without .yaml. */
-const struct flow       *flow_library_at(const struct flow_library *s, size_t i, const char **id);
+const struct flow *flow_library_at(const struct flow_library *s, size_t i, const char **id);
 /* Returns the flow whose file name, without .yaml, is `id`, or NULL. */
-const struct flow       *flow_library_find(const struct flow_library *s, const char *id);
-/* Returns true if any flow for this system has a once-only step. */
+const struct flow *flow_library_find(const struct flow_library *s, const char *id);
+/* Returns true if any flow for this website has a step that must never be repeated, such as
+ * submitting a filing. */
 bool flow_library_has_once_only_step(const struct flow_library *s, struct bytes system);

@@ -2,12 +2,12 @@
  * These are not errors: the flow runs, but may trust the wrong page or return too little. This
  * module does no I/O. */
 #pragma once
-#include "robot/flow.h"
+#include "robot/flow_definition.h"
 
 /* Messages that websites commonly show for an expired session. Recorded flows include them, and
  * flow_lint_warnings suggests them for other flows. */
 #define FLOW_USUAL_LOST "会话已超时", "会话失效", "登录超时", "登录已失效", "登录已过期"
 
-/* Appends one line per warning, "path:line: 请注意：…", which ends with the text to add to the
+/* Appends one line per warning, which starts with "path:line:" and ends with the text to add to the
  * flow. */
 enum gz_err flow_lint_warnings(const struct flow *f, struct buf *out);

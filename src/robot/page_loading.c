@@ -2,89 +2,92 @@
 
 #include "base/refusal.h"
 #include "host/json_ref.h"
-#include "robot/site_address.h"
+#include "robot/website_url_origins.h"
 #include "robot/site_ca_certificates.h"
 
-void page_loading_fini(struct page_loading *l)
+void page_loading_fini(struct stalled_page_resources *l)
 {
-    json_decref(l->pictures);
-    json_decref(l->files);
-    *l = (struct page_loading){0};
+    json_decref(l->skipped_images);
+    json_decref(l->skipped_scripts_and_css);
+    *l = (struct stalled_page_resources){0};
 }
 
-/* Tests for a pending navigation by running an empty WebDriver script, which unlike a DevTools
- * command has a timeout. Only that timeout or a blocking dialog counts as waiting; any other error
- * shows that the page is alive. */
+/* Tests whether the browser is still waiting for a page, by running an empty script. A WebDriver
+ * script is used because it can time out, unlike a DevTools command. The result is true only if the
+ * script times out or a dialog blocks it. */
 bool page_loading_is_pending(struct webdriver *w)
 {
     DEFER(json_unref) json_t *nothing = json_pack("{s:s, s:[]}", "script", "", "args");
-    const enum gz_err         e = webdriver_call(w, "/execute/sync", nothing, NULL);
+    const enum gz_err         e = webdriver_send_command(w, "/execute/sync", nothing, NULL);
     return e == GZ_BUSY || (e == GZ_MALFORMED &&
                             bytes_starts(webdriver_error_text(w), BYTES_LIT("script timeout")));
 }
 
-enum gz_err page_loading_give_up(struct webdriver *w)
+enum gz_err page_loading_abort_as_timed_out(struct webdriver *w)
 {
     TRY(webdriver_call_devtools(w, "Page.stopLoading", json_object(), NULL));
     return webdriver_record_timeout(w);
 }
 
-/* --- Resources that never load ---------------------------------------------------------------- */
+/* --- Skipping images and scripts that never load ---------------------------------------------- */
 
-json_t *page_loading_skipped_urls(const struct page_loading *l)
+json_t *page_loading_stalled_urls_json(const struct stalled_page_resources *l)
 {
-    return json_pack("{s:O*, s:O*, s:b, s:b}", "pictures", l->pictures, "files", l->files,
-                     "isPatient", l->is_patient, "isWaitedOut", l->is_waited_out);
+    return json_pack("{s:O*, s:O*, s:b, s:b}", "pictures", l->skipped_images, "files",
+                     l->skipped_scripts_and_css, "isPatient", l->uses_long_timeout, "isWaitedOut",
+                     l->has_long_timeout_expired);
 }
 
-/* Appends URLs, and drops the oldest ones beyond the limit. */
-static enum gz_err append_urls_up_to_limit(json_t **known, json_t *more)
+/* Appends URLs to the list, and drops the oldest ones if it then exceeds
+ * PAGE_LOADING_GIVEN_UP_MAX. */
+static enum gz_err append_urls_up_to_limit(json_t **urls, json_t *new_urls)
 {
-    if (json_array_size(more) == 0) return GZ_OK;
-    if (*known == NULL) *known = json_array();
-    if (json_array_extend(*known, more) != 0) return GZ_MEMORY;
-    while (json_array_size(*known) > PAGE_LOADING_GIVEN_UP_MAX) json_array_remove(*known, 0);
+    if (json_array_size(new_urls) == 0) return GZ_OK;
+    if (*urls == NULL) *urls = json_array();
+    if (json_array_extend(*urls, new_urls) != 0) return GZ_MEMORY;
+    while (json_array_size(*urls) > PAGE_LOADING_GIVEN_UP_MAX) json_array_remove(*urls, 0);
     return GZ_OK;
 }
 
-enum gz_err page_loading_add_skipped_urls(struct page_loading *l, const json_t *answer)
+enum gz_err page_loading_remember_stalled_urls(struct stalled_page_resources *l,
+                                               const json_t                  *answer)
 {
     json_t *files = json_object_get(answer, "files");
     if (json_array_size(files) > 0) {
-        l->has_news = true;
-        l->is_waited_out = l->is_patient;
+        l->is_block_list_outdated = true;
+        l->has_long_timeout_expired = l->uses_long_timeout;
     }
-    TRY(append_urls_up_to_limit(&l->files, files));
-    return append_urls_up_to_limit(&l->pictures, json_object_get(answer, "pictures"));
+    TRY(append_urls_up_to_limit(&l->skipped_scripts_and_css, files));
+    return append_urls_up_to_limit(&l->skipped_images, json_object_get(answer, "pictures"));
 }
 
-enum gz_err page_loading_block_skipped_urls(struct page_loading *l, struct webdriver *w)
+enum gz_err page_loading_block_stalled_urls(struct stalled_page_resources *l, struct webdriver *w)
 {
-    if (l->has_news && l->files != NULL) {
-        /* The block list cannot be sent while a page is being requested, so the next call sends
-         * it. */
+    if (l->is_block_list_outdated && l->skipped_scripts_and_css != NULL) {
+        /* The browser accepts no list of blocked URLs while it waits for a page, so the next call
+         * sends the list. */
         if (page_loading_is_pending(w)) return GZ_OK;
         TRY(webdriver_call_devtools(w, "Network.enable", json_object(), NULL));
         TRY(webdriver_call_devtools(w, "Network.setBlockedURLs",
-                                    json_pack("{s:O}", "urls", l->files), NULL));
+                                    json_pack("{s:O}", "urls", l->skipped_scripts_and_css), NULL));
     }
-    l->has_news = false;
+    l->is_block_list_outdated = false;
     return GZ_OK;
 }
 
-bool page_loading_retry_skipped(struct page_loading *l)
+bool page_loading_retry_scripts_and_css(struct stalled_page_resources *l)
 {
-    if (l->is_patient || json_array_size(l->files) == 0) return false;
-    json_array_clear(l->files);
-    l->is_patient = l->has_news = true;
+    if (l->uses_long_timeout || json_array_size(l->skipped_scripts_and_css) == 0) return false;
+    json_array_clear(l->skipped_scripts_and_css);
+    l->uses_long_timeout = l->is_block_list_outdated = true;
     return true;
 }
 
-/* --- Pages that failed to load ---------------------------------------------------------------- */
+/* --- Detecting pages that failed to load ------------------------------------------------------ */
 
-/* Returns the origin of a frame that failed to load, as a new reference, or NULL. The top frame
- * always counts. Frames from other origins do not, such as a weather widget in a portal without
- * Internet access. */
+/* Returns the origin of a frame that failed to load, as a new reference, or NULL. A child frame
+ * counts only if its origin is in `origins`. This ignores, for example, a weather widget in a
+ * portal that has no Internet access. */
 static json_t *origin_of_failed_frame(const json_t *tree, const json_t *origins, int depth)
 {
     const json_t *frames = json_object_get(tree, "childFrames");
@@ -92,9 +95,9 @@ static json_t *origin_of_failed_frame(const json_t *tree, const json_t *origins,
         json_string_value(json_object_get(json_object_get(tree, "frame"), "unreachableUrl"));
     json_t *found = NULL;
     if (address != NULL) {
-        const struct bytes        origin = site_address_origin(bytes_str(address));
+        const struct bytes        origin = url_origin_part(bytes_str(address));
         DEFER(json_unref) json_t *text = json_stringn((const char *)origin.p, origin.n);
-        return depth == 0 || site_origin_is_in_list(text, origins) ? json_incref(text) : NULL;
+        return depth == 0 || web_origin_is_in_list(text, origins) ? json_incref(text) : NULL;
     }
     for (size_t i = 0; found == NULL && i < json_array_size(frames); i++)
         found = origin_of_failed_frame(json_array_get(frames, i), origins, depth + 1);

@@ -1,12 +1,13 @@
 #include "robot/simplified_chinese.h"
 
 #include "base/text.h"
-#include "robot/page_scripts.h"
+#include "robot/embedded_page_scripts.h"
 
 enum { WIDE_OFFSET = 0xff01 - '!', CHINESE_SIZE = 3 };
 
-/* Returns the conversion table embedded in the page scripts, from its opening backquote. Each entry
- * is a space, a traditional character and its simplified form. */
+/* Returns the table of traditional and simplified Chinese characters, which is a string literal in
+ * one of the embedded page scripts. The result starts at the literal's opening backquote. Each
+ * entry is a space, a traditional character and its simplified form. */
 static struct bytes traditional_to_simplified_table(void)
 {
     size_t i = 0;

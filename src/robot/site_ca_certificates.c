@@ -47,7 +47,7 @@ static bool is_ca_certificate(X509 *certificate)
 
 /* Returns why the certificates cannot serve as roots, or NULL. A self-signed site certificate is
  * its own root. */
-static const char *ca_certificates_error(const struct site_ca_certificates *r)
+static const char *validate_ca_certificates(const struct site_ca_certificates *r)
 {
     if (r->n == 0) return "中无证书：须是 PEM 或 DER 格式的 X.509 证书 (.pem、.crt、.cer)";
     if (r->n > SITE_ROOTS_MAX) return "中的证书过多：只应包含本行证书机构的证书";
@@ -64,7 +64,7 @@ static enum gz_err read_ca_certificates(const char *file, struct site_ca_certifi
     const enum gz_err          e = file_read(file, SITE_ROOTS_BYTES_MAX, &text);
     if (e == GZ_OK) decode_ca_certificates(buf_bytes(&text), out);
     const char *defect =
-        e == GZ_OK || e == GZ_LIMIT ? ca_certificates_error(out) : "无法读取：请检查路径和权限";
+        e == GZ_OK || e == GZ_LIMIT ? validate_ca_certificates(out) : "无法读取：请检查路径和权限";
     if (defect == NULL) return GZ_OK;
     return refusef(why, GZ_MISSING, "根证书文件 %s %s", file, defect);
 }

@@ -7,11 +7,11 @@
 #include "host/host.h"
 #include "host/http_client.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
-#include "robot/web_socket.h"
+#include "host/json_type_conversions.h"
+#include "robot/web_socket_client.h"
 
 enum {
-    ANSWER_MAX = 64 * 1024 * 1024, /* Enough for a screenshot in Base64. */
+    ANSWER_MAX = 64 * 1024 * 1024, /* Largest HTTP response; fits a screenshot in Base64. */
     CALL_MS_MAX = 60 * 1000,
     SIGN_MS_MAX = 10 * 1000, /* How long a page has to answer a liveness check. */
     URL_SIZE = 512,
@@ -24,12 +24,12 @@ struct webdriver {
     struct http_client *http;
     unsigned            port;
     char                session[ID_SIZE], browser[ID_SIZE];
-    struct buf          why;
-    json_t             *said;
-    bool                accepts; /* Accept dialogs after noting their texts. */
+    struct buf          error_text;
+    json_t             *dialog_texts;
+    bool                accepts_dialogs; /* Accept dialogs after noting their texts. */
     /* The driver or browser is unresponsive, so later calls fail at once. */
-    bool                is_gone;
-    int64_t             stuck_at_ms; /* When the open dialog first refused to close, or 0. */
+    bool                is_unresponsive;
+    int64_t             dialog_stuck_at_ms; /* When the open dialog first refused to close, or 0. */
 };
 
 /* Maps the name of a W3C error to a gz_err. */
@@ -55,8 +55,9 @@ static enum gz_err error_code_of_webdriver_error(const char *name)
     return GZ_MALFORMED;
 }
 
-/* Keeps the message's first line, and its second line if that gives the cause ("from …"). */
-static enum gz_err store_error_message(const char *message, struct buf *why)
+/* Stores a shortened driver error message in *why: its first line, plus the second line if that
+ * gives the cause ("from …"). */
+static enum gz_err store_shortened_error_message(const char *message, struct buf *why)
 {
     static const char because[] = "\nfrom ";
     const size_t      first = strcspn(message, "\n");
@@ -75,18 +76,18 @@ static enum gz_err parse_webdriver_error(struct webdriver *w, const json_t *valu
     json_t           *text = json_object_get(json_object_get(value, "data"), "text");
     const enum gz_err e = name == NULL ? GZ_MALFORMED : error_code_of_webdriver_error(name);
     if (message == NULL) message = "no reason";
-    if (json_is_string(text)) json_array_append(w->said, text);
-    TRY(store_error_message(message, &w->why));
-    /* A message about a crashed or disconnected browser gives GZ_IO, whatever the WebDriver error's
-     * name. */
+    if (json_is_string(text)) json_array_append(w->dialog_texts, text);
+    TRY(store_shortened_error_message(message, &w->error_text));
+    /* If the error message says that the browser has crashed or disconnected, the result is GZ_IO,
+     * whichever error code WebDriver reported. */
     const bool is_gone = strstr(message, "disconnected") != NULL ||
                          strstr(message, "crashed") != NULL ||
                          strstr(message, "not reachable") != NULL;
     return is_gone ? GZ_IO : e;
 }
 
-static enum gz_err exchange_command(struct webdriver *w, const char *method, const char *path,
-                                    const json_t *body, unsigned wait_ms, json_t **value)
+static enum gz_err send_command_over_http(struct webdriver *w, const char *method, const char *path,
+                                          const json_t *body, unsigned wait_ms, json_t **value)
 {
     DEFER(http_answer_fini) struct http_answer a = {0};
     DEFER(json_unref) json_t                  *answer = NULL;
@@ -119,40 +120,44 @@ static bool is_browser_hung(struct webdriver *w)
     DEFER(json_unref)
     json_t *sign =
         json_pack("{s:s, s:{s:s}}", "cmd", "Runtime.evaluate", "params", "expression", "1");
-    DEFER(buf_fini) struct buf why = w->why; /* Preserve the original command's error. */
-    w->why = (struct buf){0};
-    const enum gz_err e = exchange_command(w, "POST", "/goog/cdp/execute", sign, SIGN_MS_MAX, NULL);
-    buf_fini(&w->why);
-    w->why = why;
+    DEFER(buf_fini) struct buf why = w->error_text; /* Preserve the original command's error. */
+    w->error_text = (struct buf){0};
+    const enum gz_err e =
+        send_command_over_http(w, "POST", "/goog/cdp/execute", sign, SIGN_MS_MAX, NULL);
+    buf_fini(&w->error_text);
+    w->error_text = why;
     why = (struct buf){0};
     return e != GZ_OK;
 }
 
-/* Returns false once a dialog has refused to close for SIGN_MS_MAX. Chromium can never close a
- * dialog that opens while the next page is arriving, so only a new browser helps then. */
-static bool accept_dialogue(struct webdriver *w)
+/* Accepts the open browser dialog. Returns false if the dialog has stayed open for SIGN_MS_MAX
+ * despite that. Chromium cannot close a dialog that opens while the next page is loading, so the
+ * browser must then be restarted. */
+static bool accept_browser_dialog(struct webdriver *w)
 {
     DEFER(json_unref) json_t *none = json_object();
-    const enum gz_err e = exchange_command(w, "POST", "/alert/accept", none, CALL_MS_MAX, NULL);
-    const int64_t     now = clock_monotonic_ms();
-    if (e == GZ_OK) w->stuck_at_ms = 0;
-    else if (w->stuck_at_ms == 0) w->stuck_at_ms = now;
-    return e == GZ_OK || now - w->stuck_at_ms < SIGN_MS_MAX;
+    const enum gz_err         e =
+        send_command_over_http(w, "POST", "/alert/accept", none, CALL_MS_MAX, NULL);
+    const int64_t now = clock_monotonic_ms();
+    if (e == GZ_OK) w->dialog_stuck_at_ms = 0;
+    else if (w->dialog_stuck_at_ms == 0) w->dialog_stuck_at_ms = now;
+    return e == GZ_OK || now - w->dialog_stuck_at_ms < SIGN_MS_MAX;
 }
 
 static enum gz_err send_command(struct webdriver *w, const char *method, const char *path,
                                 const json_t *body, json_t **value)
 {
-    if (w->is_gone) return GZ_IO;
-    const enum gz_err e = exchange_command(w, method, path, body, CALL_MS_MAX, value);
-    const bool        is_late = webdriver_timed_out(w);
-    const bool        is_stuck = e == GZ_BUSY && w->accepts && !accept_dialogue(w);
-    if (e != GZ_BUSY) w->stuck_at_ms = 0;
-    w->is_gone = e == GZ_IO || is_stuck || (e == GZ_MALFORMED && is_late && is_browser_hung(w));
-    return w->is_gone ? GZ_IO : e;
+    if (w->is_unresponsive) return GZ_IO;
+    const enum gz_err e = send_command_over_http(w, method, path, body, CALL_MS_MAX, value);
+    const bool        is_late = webdriver_last_command_timed_out(w);
+    const bool        is_stuck = e == GZ_BUSY && w->accepts_dialogs && !accept_browser_dialog(w);
+    if (e != GZ_BUSY) w->dialog_stuck_at_ms = 0;
+    w->is_unresponsive =
+        e == GZ_IO || is_stuck || (e == GZ_MALFORMED && is_late && is_browser_hung(w));
+    return w->is_unresponsive ? GZ_IO : e;
 }
 
-static enum gz_err begin_session(struct webdriver *w, const json_t *capabilities)
+static enum gz_err start_webdriver_session(struct webdriver *w, const json_t *capabilities)
 {
     DEFER(json_unref) json_t *answer = NULL;
     DEFER(json_unref)
@@ -170,7 +175,7 @@ static enum gz_err begin_session(struct webdriver *w, const json_t *capabilities
 }
 
 /* Turns the driver's message about a failed browser start into advice for the user. */
-static void explain_start_failure(struct bytes said, struct buf *why)
+static void explain_start_failure(struct bytes driver_message, struct buf *why)
 {
     static const struct {
         const char *part, *remedy;
@@ -185,13 +190,14 @@ static void explain_start_failure(struct bytes said, struct buf *why)
         {"exited", "浏览器启动后立即退出。请在终端直接运行并查看其输出"},
         {"failed to start", "浏览器启动后立即退出。请在终端直接运行并查看其输出"},
     };
-    if (said.n == 0) said = BYTES_LIT("no answer");
+    if (driver_message.n == 0) driver_message = BYTES_LIT("no answer");
     const char *remedy = "";
     for (size_t i = 0; i < COUNT_OF(known) && *remedy == 0; i++)
-        if (memmem(said.p, said.n, known[i].part, strlen(known[i].part)) != NULL)
+        if (memmem(driver_message.p, driver_message.n, known[i].part, strlen(known[i].part)) !=
+            NULL)
             remedy = known[i].remedy;
-    (void)buf_addf(why, "浏览器启动失败：%s%s%.*s%s", remedy, *remedy == 0 ? "" : "（", (int)said.n,
-                   (const char *)said.p, *remedy == 0 ? "" : "）");
+    (void)buf_addf(why, "浏览器启动失败：%s%s%.*s%s", remedy, *remedy == 0 ? "" : "（",
+                   (int)driver_message.n, (const char *)driver_message.p, *remedy == 0 ? "" : "）");
 }
 
 enum gz_err webdriver_open(unsigned port, const json_t *capabilities, struct webdriver **out,
@@ -200,10 +206,10 @@ enum gz_err webdriver_open(unsigned port, const json_t *capabilities, struct web
     DEFER(webdriver_close) struct webdriver *w = calloc(1, sizeof *w);
     if (w == NULL) return GZ_MEMORY;
     w->port = port;
-    w->said = json_array();
+    w->dialog_texts = json_array();
     TRY(http_client_new(&w->http));
-    const enum gz_err e = begin_session(w, capabilities);
-    if (e != GZ_OK) explain_start_failure(buf_bytes(&w->why), why);
+    const enum gz_err e = start_webdriver_session(w, capabilities);
+    if (e != GZ_OK) explain_start_failure(buf_bytes(&w->error_text), why);
     TRY(e);
     *out = w;
     w = NULL;
@@ -215,14 +221,14 @@ void webdriver_close(struct webdriver **w)
     if (*w == NULL) return;
     if ((*w)->session[0] != 0) (void)!send_command(*w, "DELETE", "", NULL, NULL);
     http_client_free(&(*w)->http);
-    buf_fini(&(*w)->why);
-    json_decref((*w)->said);
+    buf_fini(&(*w)->error_text);
+    json_decref((*w)->dialog_texts);
     free(*w);
     *w = NULL;
 }
 
-enum gz_err webdriver_call(struct webdriver *w, const char *path, const json_t *body,
-                           json_t **value)
+enum gz_err webdriver_send_command(struct webdriver *w, const char *path, const json_t *body,
+                                   json_t **value)
 {
     return send_command(w, body == NULL ? "GET" : "POST", path, body, value);
 }
@@ -231,7 +237,7 @@ enum gz_err webdriver_call_devtools(struct webdriver *w, const char *method, jso
                                     json_t **result)
 {
     DEFER(json_unref) json_t *body = json_pack("{s:s, s:o}", "cmd", method, "params", params);
-    return body == NULL ? GZ_MEMORY : webdriver_call(w, "/goog/cdp/execute", body, result);
+    return body == NULL ? GZ_MEMORY : webdriver_send_command(w, "/goog/cdp/execute", body, result);
 }
 
 enum gz_err webdriver_send_delete(struct webdriver *w, const char *path, json_t **value)
@@ -239,14 +245,14 @@ enum gz_err webdriver_send_delete(struct webdriver *w, const char *path, json_t 
     return send_command(w, "DELETE", path, NULL, value);
 }
 
-void webdriver_accept_dialogues(struct webdriver *w)
+void webdriver_auto_accept_dialogs(struct webdriver *w)
 {
-    w->accepts = true;
+    w->accepts_dialogs = true;
 }
 
 enum gz_err webdriver_send_bidi(struct webdriver *w, const char *method, const json_t *params)
 {
-    DEFER(buf_fini) struct buf said = {0};
+    DEFER(buf_fini) struct buf reply = {0};
     DEFER(json_unref) json_t  *answer = NULL;
     DEFER(json_unref)
     json_t *command = json_pack("{s:i, s:s, s:O}", "id", 1, "method", method, "params", params);
@@ -254,46 +260,46 @@ enum gz_err webdriver_send_bidi(struct webdriver *w, const char *method, const j
     char   *text = command == NULL ? NULL : json_dumps(command, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;
     (void)snprintf(path, sizeof path, "/session/%s", w->session);
-    const enum gz_err e = web_socket_request(w->port, path, bytes_str(text), CALL_MS_MAX, &said);
+    const enum gz_err e = web_socket_request(w->port, path, bytes_str(text), CALL_MS_MAX, &reply);
     free(text);
     TRY(e);
-    answer = json_parse(buf_bytes(&said));
+    answer = json_parse(buf_bytes(&reply));
     const char *type = json_string_value(json_object_get(answer, "type"));
     return type != NULL && strcmp(type, "success") == 0 ? GZ_OK : GZ_MALFORMED;
 }
 
 enum gz_err webdriver_record_error(struct webdriver *w, const char *why)
 {
-    TRY(store_error_message(why == NULL ? "no reason" : why, &w->why));
+    TRY(store_shortened_error_message(why == NULL ? "no reason" : why, &w->error_text));
     return GZ_MALFORMED;
 }
 
 enum gz_err webdriver_record_timeout(struct webdriver *w)
 {
-    w->is_gone = w->is_gone || is_browser_hung(w);
-    return w->is_gone ? GZ_IO : webdriver_record_error(w, timed_out);
+    w->is_unresponsive = w->is_unresponsive || is_browser_hung(w);
+    return w->is_unresponsive ? GZ_IO : webdriver_record_error(w, timed_out);
 }
 
-/* Returns true if the last command timed out. The error's message is compared, because the driver
- * also uses the error name "timeout" when a page is replaced during a command. */
-bool webdriver_timed_out(const struct webdriver *w)
+/* Returns true if the last command timed out. This tests the error's message and not its code,
+ * because chromedriver also reports the code "timeout" when a page is replaced during a command. */
+bool webdriver_last_command_timed_out(const struct webdriver *w)
 {
-    return bytes_starts(buf_bytes(&w->why), bytes_str(timed_out));
+    return bytes_starts(buf_bytes(&w->error_text), bytes_str(timed_out));
 }
 
 struct bytes webdriver_error_text(const struct webdriver *w)
 {
-    return buf_bytes(&w->why);
+    return buf_bytes(&w->error_text);
 }
 
 json_t *webdriver_dialog_texts(struct webdriver *w)
 {
-    return w->said;
+    return w->dialog_texts;
 }
 
-bool webdriver_is_gone(const struct webdriver *w)
+bool webdriver_is_unresponsive(const struct webdriver *w)
 {
-    return w->is_gone;
+    return w->is_unresponsive;
 }
 
 const char *webdriver_browser_version(const struct webdriver *w)

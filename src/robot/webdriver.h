@@ -12,9 +12,9 @@ enum gz_err webdriver_open(unsigned port, const json_t *capabilities, struct web
                            struct buf *why);
 void        webdriver_close(struct webdriver **w); /* Also ends the browser. Use with DEFER. */
 
-/* From now on, accepts every dialog that blocks a command. For sessions with
- * unhandledPromptBehavior: ignore. */
-void        webdriver_accept_dialogues(struct webdriver *w);
+/* From now on, accepts every dialog that blocks a command. Use this for sessions in which the
+ * driver itself leaves dialogs open (unhandledPromptBehavior: ignore). */
+void        webdriver_auto_accept_dialogs(struct webdriver *w);
 /* Sends a WebDriver BiDi command. It applies to all windows, including later pop-ups before their
  * first request. The session needs "webSocketUrl". Returns GZ_IO or GZ_MALFORMED on failure. */
 enum gz_err webdriver_send_bidi(struct webdriver *w, const char *method, const json_t *params);
@@ -25,9 +25,10 @@ enum gz_err webdriver_send_bidi(struct webdriver *w, const char *method, const j
  * - GZ_BUSY: a dialog blocked the command; its text is in webdriver_dialog_texts.
  * - GZ_MISSING: the window or element is gone.
  * - GZ_MALFORMED: any other error, described by webdriver_error_text. */
-enum gz_err  webdriver_call(struct webdriver *w, const char *path, const json_t *body,
-                            json_t **value);
-/* Sends a DevTools protocol command to the front window. Takes over the reference to `params`. */
+enum gz_err  webdriver_send_command(struct webdriver *w, const char *path, const json_t *body,
+                                    json_t **value);
+/* Sends a DevTools protocol command to the browser's active window. Takes over the reference to
+ * `params`. */
 enum gz_err  webdriver_call_devtools(struct webdriver *w, const char *method, json_t *params,
                                      json_t **result);
 /* Sends a DELETE command, such as the one that closes a window. */
@@ -39,11 +40,11 @@ enum gz_err  webdriver_record_error(struct webdriver *w, const char *why);
  * hangs. */
 enum gz_err  webdriver_record_timeout(struct webdriver *w);
 /* Returns true if the last error was a timeout. */
-bool         webdriver_timed_out(const struct webdriver *w);
+bool         webdriver_last_command_timed_out(const struct webdriver *w);
 struct bytes webdriver_error_text(const struct webdriver *w);
 /* Returns the texts of the dialogs seen, in order. The caller empties the list. */
 json_t      *webdriver_dialog_texts(struct webdriver *w);
 /* Returns true once a call has returned GZ_IO. All later calls then fail at once. */
-bool         webdriver_is_gone(const struct webdriver *w);
+bool         webdriver_is_unresponsive(const struct webdriver *w);
 /* Returns the browser's name and version. */
 const char  *webdriver_browser_version(const struct webdriver *w);

@@ -12,12 +12,13 @@
 #define MATTERS_OF(loan)                                                                           \
     "(SELECT " loan " UNION ALL SELECT lj.matter_id FROM joined_matter lj"                         \
     " WHERE lj.loan_id = " loan ")"
-/* SQL for a loan's record count, which grows with each new record and when another loan is merged
- * into it. */
+/* SQL for the number of evidence records of a loan. It grows with each new record, and when another
+ * loan is merged into this one. */
 #define LOAN_SIZE(loan)                                                                            \
     "(SELECT sum(lm.last_seq) FROM matter lm WHERE lm.id IN " MATTERS_OF(loan) ")"
-/* SQL for a loan's record count without the tally records, which only mark the end of the loan's
- * records and change nothing that is derived from it. It works only in a bank's database. */
+/* SQL for the number of a loan's evidence records, not counting its tally records (loan.tally).
+ * Those only mark the end of the loan's records, and affect no data derived from the loan. This SQL
+ * works only in a bank's database. */
 #define LOAN_REVISION(loan)                                                                        \
     "(SELECT sum(lm.last_seq - coalesce(lt.tallies, 0)) FROM matter lm"                            \
     " LEFT JOIN tally_plan lt ON lt.loan_id = lm.id WHERE lm.id IN " MATTERS_OF(loan) ")"

@@ -12,9 +12,9 @@
 #define SEGMENTS_MAX    (BLOB_STREAM_MAX + (BLOB_STREAM_MAX / BLOB_SEGMENT_SIZE) * VAULT_TAG_SIZE)
 enum { SEGMENTS_NAME_SIZE = BLOB_NAME_SIZE + sizeof SEGMENTS_ENDING, SPOOL_MODE = 0600 };
 
-static const char *segments_object_name(const char *name, char out[SEGMENTS_NAME_SIZE])
+static const char *format_blob_body_object_name(const char *blob_name, char out[SEGMENTS_NAME_SIZE])
 {
-    (void)snprintf(out, SEGMENTS_NAME_SIZE, "%s" SEGMENTS_ENDING, name);
+    (void)snprintf(out, SEGMENTS_NAME_SIZE, "%s" SEGMENTS_ENDING, blob_name);
     return out;
 }
 
@@ -26,12 +26,13 @@ bool blob_object_name(const char *object, char name[BLOB_NAME_SIZE + 1])
     return object[BLOB_NAME_SIZE] == 0 || strcmp(object + BLOB_NAME_SIZE, SEGMENTS_ENDING) == 0;
 }
 
-/* --- writing ---------------------------------------------------------------------------------- */
+/* --- uploading and deleting a blob's objects -------------------------------------------------- */
 
-static enum gz_err put_file_range(struct vault *v, const char *name, int fd, uint64_t from,
-                                  uint64_t to)
+static enum gz_err upload_file_range(struct vault *v, const char *object_name, int fd,
+                                     uint64_t start_offset, uint64_t end_offset)
 {
-    const struct stored_object o = {name, {.fd = fd, .at = from, .n = to - from}};
+    const struct stored_object o = {object_name,
+                                    {.fd = fd, .at = start_offset, .n = end_offset - start_offset}};
     return object_store_put(vault_objects(v), &o, 1);
 }
 
@@ -39,22 +40,23 @@ enum gz_err blob_object_put_segments(struct vault *v, const char *name, int fd, 
 {
     char segments[SEGMENTS_NAME_SIZE];
     if (size <= BLOB_OBJECT_WHOLE_MAX) return GZ_OK;
-    return put_file_range(v, segments_object_name(name, segments), fd, BLOB_HEAD_SIZE, size);
+    return upload_file_range(v, format_blob_body_object_name(name, segments), fd, BLOB_HEAD_SIZE,
+                             size);
 }
 
 enum gz_err blob_object_put_head(struct vault *v, const char *name, int fd, uint64_t size)
 {
-    return put_file_range(v, name, fd, 0, size <= BLOB_OBJECT_WHOLE_MAX ? size : BLOB_HEAD_SIZE);
+    return upload_file_range(v, name, fd, 0, size <= BLOB_OBJECT_WHOLE_MAX ? size : BLOB_HEAD_SIZE);
 }
 
-enum gz_err blob_object_put(struct vault *v, const char *name, int fd)
+enum gz_err blob_upload_to_object_store(struct vault *v, const char *name, int fd)
 {
     struct stat st;
     uint8_t     version = 0;
     if (fstat(fd, &st) != 0) return GZ_IO;
     const uint64_t size = (uint64_t)st.st_size;
     if (size > 0) TRY(file_read_all(fd, &version, 1, 0));
-    if (version != BLOB_STREAM_VERSION) return put_file_range(v, name, fd, 0, size);
+    if (version != BLOB_STREAM_VERSION) return upload_file_range(v, name, fd, 0, size);
     TRY(blob_object_put_segments(v, name, fd, size));
     return blob_object_put_head(v, name, fd, size);
 }
@@ -63,23 +65,24 @@ enum gz_err blob_object_remove(struct vault *v, const char *name)
 {
     char segments[SEGMENTS_NAME_SIZE];
     TRY(object_store_remove(vault_objects(v), name));
-    return object_store_remove(vault_objects(v), segments_object_name(name, segments));
+    return object_store_remove(vault_objects(v), format_blob_body_object_name(name, segments));
 }
 
 void blob_object_discard(struct vault *v, const char *name)
 {
     char segments[SEGMENTS_NAME_SIZE];
     object_store_delete_later(vault_objects(v), name);
-    object_store_delete_later(vault_objects(v), segments_object_name(name, segments));
+    object_store_delete_later(vault_objects(v), format_blob_body_object_name(name, segments));
 }
 
-/* --- reading ---------------------------------------------------------------------------------- */
+/* --- downloading a blob's objects ------------------------------------------------------------- */
 
-static enum gz_err fetch_object(struct vault *v, const char *name, struct s3_span into)
+static enum gz_err fetch_object(struct vault *v, const char *name, struct s3_span destination)
 {
-    const enum gz_err e = object_store_get(vault_objects(v), name, &into);
+    const enum gz_err e = object_store_get(vault_objects(v), name, &destination);
     if (e != GZ_OK) return e == GZ_LIMIT ? GZ_MISMATCH : e;
-    return file_truncate(into.fd, into.at + into.n); /* A failed attempt may have written more. */
+    /* Truncate the file, to remove any bytes that a failed earlier download left after the end. */
+    return file_truncate(destination.fd, destination.at + destination.n);
 }
 
 enum gz_err blob_object_fetch_head(struct vault *v, const char *name, int *fd)
@@ -91,7 +94,7 @@ enum gz_err blob_object_fetch_head(struct vault *v, const char *name, int *fd)
     /* A download without a valid format version may be a gateway's error page rather than a damaged
      * blob, so check that the right store is answering. */
     if (pread(held, &version, 1, 0) != 1 || version > BLOB_STREAM_VERSION)
-        TRY(object_store_confirm_identity(vault_objects(v)));
+        TRY(object_store_verify_is_right_store(vault_objects(v)));
     *fd = held;
     held = -1;
     return GZ_OK;
@@ -116,7 +119,7 @@ enum gz_err blob_object_fetch(struct vault *v, const char *name, int *fd)
         file_close(&held);
         TRY(open_unlinked_temp_file(v, name, &held));
         TRY(file_write_all(held, head, BLOB_HEAD_SIZE, 0));
-        TRY(fetch_object(v, segments_object_name(name, segments),
+        TRY(fetch_object(v, format_blob_body_object_name(name, segments),
                          (struct s3_span){.fd = held, .at = BLOB_HEAD_SIZE, .n = SEGMENTS_MAX}));
     }
     *fd = held;

@@ -16,18 +16,18 @@
 
 enum { FILE_MODE = 0600, CHECK_SHOWN = 8 };
 
-struct both_master_keys {
+struct master_keys_of_both_vaults {
     uint8_t keys[SIDES][MASTER_SIZE];
 };
-static void both_master_keys_wipe(struct both_master_keys *p)
+static void wipe_master_keys_of_both_vaults(struct master_keys_of_both_vaults *p)
 {
     explicit_bzero(p, sizeof *p);
 }
 
 static enum gz_err report_escrow_file_error(struct buf *why, enum gz_err e, const char *folder,
-                                            const char *what)
+                                            const char *message)
 {
-    return refusef(why, e, "%s/" KEEPER_FILE ": %s\n", folder, what);
+    return refusef(why, e, "%s/" KEEPER_FILE ": %s\n", folder, message);
 }
 
 static enum gz_err open_in_folder(const char *folder, const char *name, int flags, int *fd)
@@ -37,7 +37,7 @@ static enum gz_err open_in_folder(const char *folder, const char *name, int flag
     return file_open(path, flags | O_NONBLOCK, 0, fd);
 }
 
-/* --- the label -------------------------------------------------------------------------------- */
+/* --- reading and checking the master key generation in the escrow file's header --------------- */
 
 static void format_key_generation_label(const struct vault_state *s,
                                         char                      out[ENVELOPE_LABEL_MAX + 1])
@@ -63,14 +63,14 @@ static enum gz_err read_escrow_key_generation(const char *folder, struct envelop
     return GZ_OK;
 }
 
-static enum gz_err refuse_outdated_backup(const char *folder, uint64_t kept, uint64_t own,
-                                          struct buf *why)
+static enum gz_err refuse_outdated_backup(const char *folder, uint64_t escrow_generation,
+                                          uint64_t db_generation, struct buf *why)
 {
     return refusef(why, GZ_ERASED,
                    "%s/" KEEPER_FILE ": 主密钥已是第 %" PRIu64 " 代，该数据库止于第 %" PRIu64
                    " 代，其后有贷款已依法销毁，不能再用 (backup_void)：请使用销毁之后的备份，"
                    "或连同备份流水一起恢复\n",
-                   folder, kept, own);
+                   folder, escrow_generation, db_generation);
 }
 
 bool keeper_file_is_in(const char *folder)
@@ -79,26 +79,27 @@ bool keeper_file_is_in(const char *folder)
     return path_join(folder, KEEPER_FILE, path, sizeof path) == GZ_OK && access(path, F_OK) == 0;
 }
 
-enum gz_err keeper_file_check_key_generation(const char *folder, uint64_t generation,
+enum gz_err escrow_file_check_key_generation(const char *folder, uint64_t db_key_generation,
                                              struct buf *why)
 {
     struct envelope_header head;
     uint64_t               kept = 0;
     TRY(read_escrow_key_generation(folder, &head, &kept, why));
-    return kept > generation ? refuse_outdated_backup(folder, kept, generation, why) : GZ_OK;
+    return kept > db_key_generation ? refuse_outdated_backup(folder, kept, db_key_generation, why)
+                                    : GZ_OK;
 }
 
-/* --- writing ---------------------------------------------------------------------------------- */
+/* --- writing the master keys' escrow file ----------------------------------------------------- */
 
 static enum gz_err write_new_escrow_file(const struct keepers *k, struct vault *const vaults[SIDES],
                                          const char *label, struct buf *why)
 {
-    DEFER(both_master_keys_wipe) struct both_master_keys pair = {0};
-    DEFER(envelope_free) struct envelope                *e = NULL;
-    DEFER(buf_fini) struct buf                           file = {0};
-    char                                                 path[VAULT_PATH_MAX];
+    DEFER(wipe_master_keys_of_both_vaults) struct master_keys_of_both_vaults pair = {0};
+    DEFER(envelope_free) struct envelope                                    *e = NULL;
+    DEFER(buf_fini) struct buf                                               file = {0};
+    char                                                                     path[VAULT_PATH_MAX];
     for (size_t i = 0; i < SIDES; i++) TRY(vault_read_master(vaults[i], pair.keys[i], why));
-    TRY(envelope_new(&k->readers, KIND, label, &e, &file));
+    TRY(envelope_begin_encryption(&k->readers, KIND, label, &e, &file));
     TRY(envelope_encrypt_piece(e, (struct bytes){pair.keys[0], sizeof pair}, ENVELOPE_LAST, &file));
     TRY(path_join(k->folder, NEXT_FILE, path, sizeof path));
     if (file_replace(path, buf_bytes(&file), FILE_MODE) == GZ_OK) return GZ_OK;
@@ -118,7 +119,7 @@ enum gz_err keeper_file_seal_next(const struct keepers *k, struct vault *const v
 
 /* Renames the new file into place, and only then overwrites the old file's content with zeros, as
  * is done for a master key. */
-static enum gz_err replace_and_wipe_old_escrow(const char *folder)
+static enum gz_err replace_and_wipe_old_escrow_file(const char *folder)
 {
     static const uint8_t  zeros[ENVELOPE_HEAD_MAX];
     DEFER(file_close) int last = -1;
@@ -129,14 +130,15 @@ static enum gz_err replace_and_wipe_old_escrow(const char *folder)
     if (e != GZ_OK && e != GZ_MISSING) return e;
     TRY(file_rename(next, path));
     TRY(folder_sync(folder));
-    /* Errors are ignored: a file server may already have dropped the unlinked file. */
+    /* Errors in wiping the old file are ignored, because a network file server may already have
+     * deleted it. */
     if (last >= 0 && pwrite(last, zeros, sizeof zeros, 0) > 0) (void)fdatasync(last);
     return GZ_OK;
 }
 
 enum gz_err keeper_file_promote(const struct keepers *k, struct buf *why)
 {
-    if (replace_and_wipe_old_escrow(k->folder) == GZ_OK) return GZ_OK;
+    if (replace_and_wipe_old_escrow_file(k->folder) == GZ_OK) return GZ_OK;
     return report_escrow_file_error(
         why, GZ_IO, k->folder, "无法替换为新文件：请检查挂载与权限，再运行 guzheng keepers seal");
 }
@@ -160,17 +162,17 @@ enum gz_err keeper_file_seal(const struct keepers *k, struct vault *const vaults
     return keeper_file_promote(k, why);
 }
 
-/* --- recovering the keys ---------------------------------------------------------------------- */
+/* --- recovering the master keys from the escrow file ------------------------------------------ */
 
 static enum gz_err decrypt_escrowed_master_keys(const char *folder, const char *name,
-                                                const struct unwrap_key *key,
-                                                struct both_master_keys *out)
+                                                const struct unwrap_key           *key,
+                                                struct master_keys_of_both_vaults *out)
 {
     DEFER(file_close) int                 fd = -1;
     DEFER(envelope_free) struct envelope *e = NULL;
     struct bytes                          piece;
     TRY(open_in_folder(folder, name, O_RDONLY, &fd));
-    TRY(envelope_open(fd, KIND, &(struct envelope_decryption_key){.key = key}, &e));
+    TRY(envelope_open_for_decryption(fd, KIND, &(struct envelope_decryption_key){.key = key}, &e));
     if (envelope_read_next_piece(e, &piece) != GZ_OK || piece.n != sizeof *out) return GZ_MISMATCH;
     memcpy(out, piece.p, piece.n);
     return GZ_OK;
@@ -184,13 +186,15 @@ static enum gz_err explain_escrow_open_error(const char *folder, enum gz_err e, 
     return report_escrow_file_error(why, e == GZ_IO ? e : GZ_MISMATCH, folder, "无法读取或已损坏");
 }
 
-/* Picks each vault's master key from the current escrow file, or from the new one that a key change
- * writes. If a disk was lost during a key change, one vault may already use its new key. */
+/* Picks, for each of the two vaults, the escrowed master key that matches the database. Both the
+ * current escrow file and the one written for a key rotation are tried, because an interrupted
+ * rotation may have switched only one vault. */
 static enum gz_err choose_matching_master_keys(const char *folder, const struct unwrap_key *key,
-                                               const struct vault_state states[SIDES],
-                                               struct both_master_keys *out, struct buf *why)
+                                               const struct vault_state           states[SIDES],
+                                               struct master_keys_of_both_vaults *out,
+                                               struct buf                        *why)
 {
-    DEFER(both_master_keys_wipe) struct both_master_keys next = {0};
+    DEFER(wipe_master_keys_of_both_vaults) struct master_keys_of_both_vaults next = {0};
     const enum gz_err e = decrypt_escrowed_master_keys(folder, KEEPER_FILE, key, out);
     const bool has_next = decrypt_escrowed_master_keys(folder, NEXT_FILE, key, &next) == GZ_OK;
     if (e != GZ_OK && !has_next) return explain_escrow_open_error(folder, e, why);
@@ -205,16 +209,17 @@ static enum gz_err choose_matching_master_keys(const char *folder, const struct 
     return GZ_OK;
 }
 
-/* Checks that the master key's location is empty or already holds the right key. After an
- * interrupted key change, the right key may still be in the file for the new key, which the next
- * start puts in place. */
-static enum gz_err check_place(const struct master_source *s, const struct vault_state *state,
-                               bool *is_there, struct buf *why)
+/* Checks that a master key's file is missing or already holds the right key. After an interrupted
+ * key rotation, the right key may still be in the temporary file for the new key. That is accepted,
+ * because the next start moves that file into place. */
+static enum gz_err check_master_key_location(const struct master_source *s,
+                                             const struct vault_state *state, bool *key_file_exists,
+                                             struct buf *why)
 {
-    DEFER(both_master_keys_wipe) struct both_master_keys found = {0};
-    DEFER(buf_fini) struct buf                           unheard = {0};
-    *is_there = access(s->path, F_OK) == 0;
-    if (!*is_there) return GZ_OK;
+    DEFER(wipe_master_keys_of_both_vaults) struct master_keys_of_both_vaults found = {0};
+    DEFER(buf_fini) struct buf                                               unheard = {0};
+    *key_file_exists = access(s->path, F_OK) == 0;
+    if (!*key_file_exists) return GZ_OK;
     if (master_read_next(s, found.keys[0], &unheard) == GZ_OK &&
         vault_is_master_of(found.keys[0], state))
         return GZ_OK;
@@ -226,13 +231,14 @@ static enum gz_err check_place(const struct master_source *s, const struct vault
 enum gz_err keeper_file_recover(const char *folder, const struct unwrap_key *key, struct db *db,
                                 const struct master_source masters[SIDES], struct buf *why)
 {
-    DEFER(both_master_keys_wipe) struct both_master_keys pair = {0};
-    struct vault_state                                   states[SIDES];
-    bool                                                 is_there[SIDES];
+    DEFER(wipe_master_keys_of_both_vaults) struct master_keys_of_both_vaults pair = {0};
+    struct vault_state                                                       states[SIDES];
+    bool                                                                     is_there[SIDES];
     for (size_t i = 0; i < SIDES; i++) TRY(vault_state_get(db, (enum vault_side)i, &states[i]));
-    TRY(keeper_file_check_key_generation(folder, states[SIDE_BUSINESS].generation, why));
+    TRY(escrow_file_check_key_generation(folder, states[SIDE_BUSINESS].generation, why));
     TRY(choose_matching_master_keys(folder, key, states, &pair, why));
-    for (size_t i = 0; i < SIDES; i++) TRY(check_place(&masters[i], &states[i], &is_there[i], why));
+    for (size_t i = 0; i < SIDES; i++)
+        TRY(check_master_key_location(&masters[i], &states[i], &is_there[i], why));
     for (size_t i = 0; i < SIDES; i++)
         if (!is_there[i]) TRY(master_put(&masters[i], pair.keys[i], why));
     return GZ_OK;

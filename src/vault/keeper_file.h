@@ -1,10 +1,10 @@
-/* The escrow file of the master keys for the key custodians ("keepers", docs/ops/keys.md). It is an
- * envelope of kind "master-keys" on another disk, which each custodian's key can open. Its label
- * states the generation of the business vault's key, so that a backup from before a destruction can
- * be recognised without any key. During a key change, a second file with the suffix MASTER_NEXT
- * holds the new keys. Every error adds a Chinese sentence to *why. */
+/* The escrow file: a copy of the master keys on another disk, encrypted so that each key custodian
+ * ("keeper", docs/ops/keys.md) can open it. Its unencrypted label states the key generation.
+ * Destroying a loan changes the keys, so a backup from before a destruction can be recognised
+ * without any key. During a key rotation, a second file with the suffix MASTER_NEXT holds the new
+ * keys. Every error adds a Chinese sentence to *why. */
 #pragma once
-#include "vault/envelope.h"
+#include "vault/encrypted_envelope.h"
 
 #define KEEPER_FILE "master-keys.sealed"
 
@@ -13,7 +13,7 @@ enum { KEEPERS = 2 };
 struct keepers {
     /* The key custodians' public keys. Empty if the bank has no custodians. */
     struct envelope_recipients readers;
-    /* The escrow folder. "" if it is not configured. */
+    /* The folder of the file in which the master keys are escrowed. "" if it is not configured. */
     char                       folder[VAULT_PATH_MAX];
 };
 /* Returns whether any custodian is configured. k may be NULL. */
@@ -23,10 +23,10 @@ static inline bool keepers_are_named(const struct keepers *k)
 }
 
 bool        keeper_file_is_in(const char *folder);
-/* Checks that the database is not older than the escrowed master keys. GZ_ERASED (backup_void): the
- * escrow file has a newer key generation, so the database still holds loans that were destroyed
- * since. GZ_IO: the file is unreadable. A missing file gives GZ_OK. */
-enum gz_err keeper_file_check_key_generation(const char *folder, uint64_t generation,
+/* Checks that the database is not older than the escrowed master keys. Destroying a loan changes
+ * the keys. GZ_ERASED (backup_void): the escrow file has newer keys, so this database still holds
+ * destroyed loans. GZ_IO: the file is unreadable. A missing file gives GZ_OK. */
+enum gz_err escrow_file_check_key_generation(const char *folder, uint64_t db_key_generation,
                                              struct buf *why);
 
 /* Replaces the escrow file with the current master keys. GZ_ERASED: the file has a newer key
@@ -35,7 +35,7 @@ enum gz_err keeper_file_check_key_generation(const char *folder, uint64_t genera
 enum gz_err keeper_file_seal(const struct keepers *k, struct vault *const vaults[SIDES],
                              struct db *db, struct buf *why);
 /* Writes the new master keys to a second escrow file beside the current one. Call it in the
- * transaction that changes the keys, after storing the new vault states. */
+ * transaction that rotates the keys, after storing their new generation in the database. */
 enum gz_err keeper_file_seal_next(const struct keepers *k, struct vault *const vaults[SIDES],
                                   struct db *db, struct buf *why);
 /* Replaces the escrow file with the one that keeper_file_seal_next wrote. Call it after the key
@@ -46,7 +46,7 @@ enum gz_err keeper_file_promote(const struct keepers *k, struct buf *why);
  * already there is kept. These errors write nothing:
  * GZ_MISSING: there is no escrow file.
  * GZ_DENIED: key is not a custodian's.
- * GZ_ERASED: as in keeper_file_check_key_generation.
+ * GZ_ERASED: as in escrow_file_check_key_generation.
  * GZ_MISMATCH: the file was altered, or holds another database's keys.
  * GZ_CONFLICT: a different key is at a location.
  * It can also fail with GZ_IO. */

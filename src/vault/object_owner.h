@@ -2,10 +2,10 @@
  * object store. Only the owner may delete objects (object_store.h). */
 #pragma once
 
-/* Makes the process identify itself to the object store by the pair's shared folder, instead of by
- * its host name and vault folder, so that both machines count as the same owner. "" keeps the
- * default. Call this before a vault starts. */
+/* Makes both machines of an active/standby pair count as the same owner of the stored objects. The
+ * process then identifies itself by their shared folder, instead of by its host name and vault
+ * folder. "" keeps the default. Call this before a vault starts. */
 void object_store_share_ownership(const char *shared_folder);
 /* Suppresses the alarm that another installation owns the vault's objects, for a command that is
  * about to take over the ownership. Call this before a vault starts. */
-void object_store_expect_owner_change(void);
+void object_store_suppress_ownership_alarm(void);

@@ -31,23 +31,24 @@ enum { FAILS_WRITING = 1, FAILS_READING = 2, FAILS_ALL = FAILS_WRITING | FAILS_R
 #define TRIAL_OBJECT "trial"
 
 struct object_store {
-    struct s3       *s3;
-    const char      *subject;
-    char             folder[PATH_MAX], mark[PATH_MAX];
-    char             place[PLACE_SIZE]; /* The prefix of all of this vault's object keys. */
-    char             address[ADDRESS_SIZE];
-    /* Identifies this installation. The store's owner object has this content if this installation
-     * is the owner. */
-    struct buf       own_name;
-    struct worker   *watch;   /* The monitor thread. NULL if the store is read-only. */
-    _Atomic unsigned failing; /* FAILS_… flags, until the monitor sees the store recover. */
-    _Atomic int64_t  failed_ms;
-    _Atomic bool     is_ending, are_lists_ending;
-    pthread_mutex_t  lock;      /* Protects `discarded`. */
-    struct buf       discarded; /* The NUL-terminated names of objects to delete. */
+    struct s3_client *s3;
+    const char       *subject;
+    char              folder[PATH_MAX], mark[PATH_MAX];
+    char              place[PLACE_SIZE]; /* The prefix of all of this vault's object keys. */
+    char              address[ADDRESS_SIZE];
+    /* The name of this installation. The object "owner" in the store holds the same text if this
+     * installation owns the stored objects. */
+    struct buf        own_name;
+    struct worker    *watch; /* The monitor thread. NULL if the store is read-only. */
+    /* Which operations are failing (FAILS_… flags), until the store recovers. */
+    _Atomic unsigned  failing;
+    _Atomic int64_t   failed_ms;
+    _Atomic bool      is_ending, are_lists_ending;
+    pthread_mutex_t   lock;      /* Protects `discarded`. */
+    struct buf        discarded; /* The NUL-terminated names of objects to delete. */
 };
 
-/* --- calls ------------------------------------------------------------------------------------ */
+/* --- sending single S3 requests --------------------------------------------------------------- */
 
 static void init_s3_call(const struct object_store *s, enum s3_method method, const char *name,
                          struct s3_call *c)
@@ -57,82 +58,88 @@ static void init_s3_call(const struct object_store *s, enum s3_method method, co
     (void)snprintf(c->key, sizeof c->key, "%s%s", s->place, name);
 }
 
-static bool call_store(const struct object_store *s, enum s3_method method, const char *name,
-                       struct s3_call *c)
+static bool send_store_request(const struct object_store *s, enum s3_method method,
+                               const char *name, struct s3_call *c)
 {
     init_s3_call(s, method, name, c);
     return s3_run_calls(s->s3, c, 1) == NULL;
 }
 
-static bool upload_installation_name(const struct object_store *s, const char *name,
-                                     struct s3_call *c)
+static bool upload_installation_name_as_object(const struct object_store *s,
+                                               const char *object_name, struct s3_call *c)
 {
-    init_s3_call(s, S3_PUT, name, c);
-    c->span = (struct s3_span){.p = s->own_name.p, .n = s->own_name.n};
+    init_s3_call(s, S3_PUT, object_name, c);
+    c->body_buffer_or_file = (struct s3_span){.p = s->own_name.p, .n = s->own_name.n};
     return s3_run_calls(s->s3, c, 1) == NULL;
 }
 
-static bool mark_call_refused(struct s3_call *c, const char *cause)
+static bool mark_s3_call_refused(struct s3_call *c, const char *cause)
 {
     c->outcome = S3_REFUSED;
-    (void)snprintf(c->cause, sizeof c->cause, "%s", cause);
+    (void)snprintf(c->error_message, sizeof c->error_message, "%s", cause);
     return false;
 }
 
-/* Fetches the object that names the owning installation. The object may be absent as long as the
- * vault's folder does not record that a store is in use. The result is then true, with S3_NO_KEY in
- * c->outcome. */
-static bool fetch_owner_object(const struct object_store *s, struct s3_call *c)
+/* Fetches the object named `owner`, which says which installation owns the vault's objects. That
+ * object may be missing if the vault has never used an object store. The function then returns
+ * true, with S3_NO_KEY in c->outcome. */
+static bool fetch_ownership_marker_object(const struct object_store *s, struct s3_call *c)
 {
-    if (call_store(s, S3_GET, OWNER_OBJECT, c)) {
-        if (bytes_starts(buf_bytes(&c->text), BYTES_LIT("guzheng "))) return true;
-        return mark_call_refused(c, "响应方不是对象存储：请核对 object_store_url 和途中的网关");
+    if (send_store_request(s, S3_GET, OWNER_OBJECT, c)) {
+        if (bytes_starts(buf_bytes(&c->response_body), BYTES_LIT("guzheng "))) return true;
+        return mark_s3_call_refused(c, "响应方不是对象存储：请核对 object_store_url 和途中的网关");
     }
     if (c->outcome != S3_NO_KEY) return false;
     if (!object_store_is_marked(s->folder)) return true;
-    return mark_call_refused(
+    return mark_s3_call_refused(
         c, "对象存储的该位置没有本保险库的原件：请按保险库目录中的文件 " OBJECT_STORE_MARK
            " 改回 object_store_url 和 object_store_prefix，或恢复存储桶");
 }
 
-static bool try_writing(const struct object_store *s, struct s3_call *c)
+static bool test_store_is_writable(const struct object_store *s, struct s3_call *c)
 {
-    return upload_installation_name(s, TRIAL_OBJECT, c) &&
-           call_store(s, S3_DELETE, TRIAL_OBJECT, c);
+    return upload_installation_name_as_object(s, TRIAL_OBJECT, c) &&
+           send_store_request(s, S3_DELETE, TRIAL_OBJECT, c);
 }
 
-/* --- the monitor ------------------------------------------------------------------------------ */
+/* --- monitoring the object store's health and raising alarms ---------------------------------- */
 
 /* Until this time, users are told that the object store is failing. A single failed read sets it,
- * because such a read leaves no lasting alarm. */
-static _Atomic int64_t refusal_told_until_ms;
+ * because the alarm for such a read clears at once. */
+static _Atomic int64_t report_failure_until_ms;
 
-/* Raises the alarm only when a new kind of operation starts failing, not for each request. */
-static void raise_failure_alarm(struct object_store *s, const struct s3_call *c, unsigned what)
+/* Raises the object store's alarm when reading or writing starts to fail, but not again for each
+ * failed request. */
+static void raise_failure_alarm(struct object_store *s, const struct s3_call *c,
+                                unsigned failure_flags)
 {
-    if (c->outcome == S3_SILENT) what = FAILS_ALL;
-    if (s->is_ending || (atomic_fetch_or(&s->failing, what) & what) == what) return;
-    alarm_raise(ALARM_OBJECT_STORE_AWAY, s->subject, "vault", "%s", c->cause);
+    if (c->outcome == S3_NO_RESPONSE) failure_flags = FAILS_ALL;
+    if (s->is_ending ||
+        (atomic_fetch_or(&s->failing, failure_flags) & failure_flags) == failure_flags)
+        return;
+    alarm_raise(ALARM_OBJECT_STORE_AWAY, s->subject, "vault", "%s", c->error_message);
 }
 
 /* Raises a momentary alarm for one failed read, without blocking further requests. */
 static enum gz_err report_failed_read(const struct s3_call *c)
 {
-    if (c->outcome == S3_OUR_FAULT) return GZ_IO;
-    refusal_told_until_ms = clock_monotonic_ms() + WATCH_MS;
-    alarm_pulse(ALARM_OBJECT_STORE_AWAY, "reading", "vault", "%s", c->cause);
+    if (c->outcome == S3_LOCAL_ERROR) return GZ_IO;
+    report_failure_until_ms = clock_monotonic_ms() + WATCH_MS;
+    alarm_pulse(ALARM_OBJECT_STORE_AWAY, "reading", "vault", "%s", c->error_message);
     return GZ_BUSY;
 }
 
-/* Handles a failed call. `what` holds FAILS_… flags, or 0 if the failure may affect only this
+/* Raises the alarm for a failed S3 request, and returns the caller's error code. failure_flags says
+ * whether reading or writing is affected (FAILS_…), or is 0 if the failure may affect only one
  * object. */
 static enum gz_err report_failed_s3_call(struct object_store *s, const struct s3_call *c,
-                                         unsigned what)
+                                         unsigned failure_flags)
 {
-    if (c->outcome == S3_OUR_FAULT) return GZ_IO;
-    if (s->watch == NULL || (what == 0 && c->outcome != S3_SILENT)) return report_failed_read(c);
+    if (c->outcome == S3_LOCAL_ERROR) return GZ_IO;
+    if (s->watch == NULL || (failure_flags == 0 && c->outcome != S3_NO_RESPONSE))
+        return report_failed_read(c);
     s->failed_ms = clock_monotonic_ms();
-    raise_failure_alarm(s, c, what);
+    raise_failure_alarm(s, c, failure_flags);
     worker_wake(s->watch);
     return GZ_BUSY;
 }
@@ -140,14 +147,15 @@ static enum gz_err report_failed_s3_call(struct object_store *s, const struct s3
 const char *object_store_trouble(void)
 {
     if (alarm_cause_of(ALARM_OBJECT_STORE_AWAY) == ALARM_NONE &&
-        clock_monotonic_ms() >= refusal_told_until_ms)
+        clock_monotonic_ms() >= report_failure_until_ms)
         return NULL;
     return "对象存储当前不可用，原件暂无法存取（原因见进程的日志）：请在其恢复后重试，不会重复";
 }
 
-static bool is_owner(const struct object_store *s, const struct s3_call *owner)
+static bool is_this_installation_the_owner(const struct object_store *s,
+                                           const struct s3_call      *owner_response)
 {
-    return bytes_eq(buf_bytes(&owner->text), buf_bytes(&s->own_name));
+    return bytes_eq(buf_bytes(&owner_response->response_body), buf_bytes(&s->own_name));
 }
 
 static void delete_queued_objects(struct object_store *s)
@@ -158,30 +166,32 @@ static void delete_queued_objects(struct object_store *s)
     s->discarded = (struct buf){0};
     pthread_mutex_unlock(&s->lock);
     for (size_t at = 0; at < names.n; at += strlen((const char *)names.p + at) + 1)
-        if (!call_store(s, S3_DELETE, (const char *)names.p + at, &c)) return;
+        if (!send_store_request(s, S3_DELETE, (const char *)names.p + at, &c)) return;
 }
 
 static bool expects_claim;
 
-void object_store_expect_owner_change(void)
+void object_store_suppress_ownership_alarm(void)
 {
     expects_claim = true;
 }
 
-/* One round of the monitor. It pauses after a fresh failure, so that the refused caller can still
- * see the alarm. */
-static int64_t watch_store(void *ctx)
+/* Runs one health check of the object store in the monitor thread, and returns the milliseconds
+ * until the next. The check is skipped for a second after a failed request, so that the alarm is
+ * not cleared before that request's caller sees it. */
+static int64_t monitor_object_store(void *ctx)
 {
     struct object_store               *s = ctx;
     DEFER(s3_call_fini) struct s3_call c = {0};
     if (clock_monotonic_ms() - s->failed_ms < WATCH_FAILING_MS) return WATCH_FAILING_MS;
-    if (!fetch_owner_object(s, &c)) {
+    if (!fetch_ownership_marker_object(s, &c)) {
         raise_failure_alarm(s, &c, FAILS_ALL);
         return WATCH_FAILING_MS;
     }
-    alarm_set_if(ALARM_OBJECT_STORE_UNCLAIMED, s->subject, !expects_claim && !is_owner(s, &c));
+    alarm_set_if(ALARM_OBJECT_STORE_UNCLAIMED, s->subject,
+                 !expects_claim && !is_this_installation_the_owner(s, &c));
     if (atomic_fetch_and(&s->failing, FAILS_WRITING) != 0) {
-        if (!try_writing(s, &c)) return WATCH_FAILING_MS;
+        if (!test_store_is_writable(s, &c)) return WATCH_FAILING_MS;
         s->failing = 0;
         log_line(LOG_INFO, "vault", "the object store serves again vault=%s", s->subject);
     }
@@ -190,7 +200,7 @@ static int64_t watch_store(void *ctx)
     return WATCH_MS;
 }
 
-/* --- opening ---------------------------------------------------------------------------------- */
+/* --- opening and testing the object store ----------------------------------------------------- */
 
 bool object_store_is_marked(const char *folder)
 {
@@ -199,8 +209,9 @@ bool object_store_is_marked(const char *folder)
            access(path, F_OK) == 0;
 }
 
-/* Derives the vault's key prefix and URL in the store from a hash of its file VAULT_CHECK_FILE. A
- * vault that does not exist yet lacks that file, and gets an unused prefix. */
+/* Derives the object key prefix and the URL for this vault's objects from a hash of the vault's
+ * file VAULT_CHECK_FILE. A vault that does not exist yet lacks that file, and gets a prefix that is
+ * never used. */
 static enum gz_err derive_key_prefix_and_url(struct object_store *s, const struct s3_settings *o)
 {
     DEFER(buf_fini) struct buf check = {0};
@@ -241,7 +252,7 @@ void object_store_close(struct object_store **s)
 {
     if (*s == NULL) return;
     (*s)->is_ending = true;
-    if ((*s)->s3 != NULL) s3_abort((*s)->s3);
+    if ((*s)->s3 != NULL) s3_abort_all_requests((*s)->s3);
     worker_stop(&(*s)->watch);
     s3_close(&(*s)->s3);
     buf_fini(&(*s)->own_name);
@@ -251,7 +262,7 @@ void object_store_close(struct object_store **s)
     *s = NULL;
 }
 
-static enum gz_err ignore_key(void *ctx, const char *key, struct time written)
+static enum gz_err ignore_listed_object(void *ctx, const char *key, struct time written)
 {
     (void)ctx, (void)key, (void)written;
     return GZ_OK;
@@ -259,45 +270,50 @@ static enum gz_err ignore_key(void *ctx, const char *key, struct time written)
 
 /* Fetches and validates one page of a listing, so that no visitor acts on part of a bad page. *next
  * receives the cursor of the following page. */
-static bool read_page(const struct object_store *s, const char *front, struct s3_listing_page page,
-                      struct s3_call *c, struct s3_cursor *next)
+static bool fetch_listing_page(const struct object_store *s, const char *key_prefix,
+                               struct s3_listing_page_request page, struct s3_call *c,
+                               struct s3_cursor *next)
 {
-    init_s3_call(s, S3_LIST, front, c);
+    init_s3_call(s, S3_LIST, key_prefix, c);
     c->page = page;
     if (s3_run_calls(s->s3, c, 1) != NULL) return false;
-    if (s3_xml_parse_listing_page(buf_bytes(&c->text), page.at, ignore_key, NULL, next) == GZ_OK)
+    if (s3_xml_parse_listing_page(buf_bytes(&c->response_body), page.cursor, ignore_listed_object,
+                                  NULL, next) == GZ_OK)
         return true;
-    if (page.at->text.n > 0)
-        return mark_call_refused(c, "对象存储未能列出下一页对象 (ListObjects 的分页)："
-                                    "请检查途中的网关，或向厂商确认");
-    return mark_call_refused(
+    if (page.cursor->text.n > 0)
+        return mark_s3_call_refused(c, "对象存储未能列出下一页对象 (ListObjects 的分页)："
+                                       "请检查途中的网关，或向厂商确认");
+    return mark_s3_call_refused(
         c, "对象存储未列出桶中的对象 (ListObjectsV2)：请核对 object_store_url 是否包含桶名");
 }
 
-/* Tests that the store can be read. A GET comes first, because its short timeout detects a silent
- * store quickly. Listing is tested before the owner object is read, because with a URL that lacks a
- * bucket, the key prefix would be mistaken for the bucket. */
-static bool try_reading(const struct object_store *s, struct s3_call *c)
+/* Tests that the object store can be read, in three steps:
+ * 1. A GET, whose short timeout quickly detects a store that does not respond.
+ * 2. A listing, which detects a URL that lacks the bucket name.
+ * 3. A check of the object that names the owning installation. */
+static bool test_store_is_readable(const struct object_store *s, struct s3_call *c)
 {
     DEFER(s3_cursor_fini) struct s3_cursor first = {0}, next = {0};
-    if (!call_store(s, S3_GET, OWNER_OBJECT, c) && c->outcome == S3_SILENT) return false;
-    return read_page(s, OWNER_OBJECT, (struct s3_listing_page){&first, 0}, c, &next) &&
-           fetch_owner_object(s, c);
+    if (!send_store_request(s, S3_GET, OWNER_OBJECT, c) && c->outcome == S3_NO_RESPONSE)
+        return false;
+    return fetch_listing_page(s, OWNER_OBJECT, (struct s3_listing_page_request){&first, 0}, c,
+                              &next) &&
+           fetch_ownership_marker_object(s, c);
 }
 
 /* Lists with one key per page, which immediately exposes a store that cannot paginate. */
 static bool test_listing_pagination(const struct object_store *s, struct s3_call *c)
 {
     DEFER(s3_cursor_fini) struct s3_cursor first = {0}, second = {0}, third = {0};
-    return read_page(s, "", (struct s3_listing_page){&first, 1}, c, &second) &&
+    return fetch_listing_page(s, "", (struct s3_listing_page_request){&first, 1}, c, &second) &&
            (second.text.n == 0 ||
-            read_page(s, "", (struct s3_listing_page){&second, 1}, c, &third));
+            fetch_listing_page(s, "", (struct s3_listing_page_request){&second, 1}, c, &third));
 }
 
-static enum gz_err say_failure(const struct s3_call *c, struct buf *why)
+static enum gz_err append_s3_failure_message(const struct s3_call *c, struct buf *why)
 {
-    if (c->outcome == S3_OUR_FAULT) return GZ_MEMORY;
-    TRY(buf_add_all(why, c->cause, "\n"));
+    if (c->outcome == S3_LOCAL_ERROR) return GZ_MEMORY;
+    TRY(buf_add_all(why, c->error_message, "\n"));
     return c->outcome == S3_REFUSED ? GZ_DENIED : GZ_BUSY;
 }
 
@@ -307,9 +323,9 @@ enum gz_err object_store_check(const struct object_store_options *o, const char 
     DEFER(object_store_close) struct object_store *s = NULL;
     DEFER(s3_call_fini) struct s3_call             c = {0};
     TRY(object_store_open(o, folder, &s, why));
-    return s == NULL || (try_reading(s, &c) && test_listing_pagination(s, &c))
+    return s == NULL || (test_store_is_readable(s, &c) && test_listing_pagination(s, &c))
                ? GZ_OK
-               : say_failure(&c, why);
+               : append_s3_failure_message(&c, why);
 }
 
 static char pair_folder[PATH_MAX];
@@ -319,9 +335,9 @@ void object_store_share_ownership(const char *shared_folder)
     (void)snprintf(pair_folder, sizeof pair_folder, "%s", shared_folder);
 }
 
-/* Builds the name by which this installation owns objects in the store, from the host and the vault
- * folder's path and inode. A copy has all of the folder's content, so the name must use properties
- * that copying does not preserve. */
+/* Builds the name that identifies this installation as the owner of the stored objects. It consists
+ * of the host name and the vault folder's path and inode, so that a copy of the folder gets a
+ * different name. */
 static enum gz_err build_installation_name(struct object_store *s)
 {
     char        host[HOST_NAME_MAX + 1] = "(pair)", path[PATH_MAX];
@@ -334,14 +350,14 @@ static enum gz_err build_installation_name(struct object_store *s)
                     (unsigned long long)st.st_ino);
 }
 
-/* Tests every operation at a store address that was not used before. Two objects, "owner" and
- * "trial", are written first, so that the listing test has a second page. */
+/* Tests every operation at an object store address that was not used before. Two objects are
+ * written first, so that a listing with one key per page has a second page. */
 static bool test_all_store_operations(const struct object_store *s, struct s3_call *c)
 {
-    return try_reading(s, c) &&
-           (c->outcome == S3_DONE || upload_installation_name(s, OWNER_OBJECT, c)) &&
-           upload_installation_name(s, TRIAL_OBJECT, c) && test_listing_pagination(s, c) &&
-           call_store(s, S3_DELETE, TRIAL_OBJECT, c);
+    return test_store_is_readable(s, c) &&
+           (c->outcome == S3_DONE || upload_installation_name_as_object(s, OWNER_OBJECT, c)) &&
+           upload_installation_name_as_object(s, TRIAL_OBJECT, c) &&
+           test_listing_pagination(s, c) && send_store_request(s, S3_DELETE, TRIAL_OBJECT, c);
 }
 
 enum gz_err object_store_start(struct object_store *s, struct db_follower *f, struct buf *why)
@@ -352,17 +368,19 @@ enum gz_err object_store_start(struct object_store *s, struct db_follower *f, st
     TRY(buf_add_all(&mark, s->address, "\n"));
     if (object_store_is_marked(s->folder)) TRY(file_read(s->mark, ADDRESS_SIZE, &marked));
     const bool is_known = bytes_eq(buf_bytes(&marked), buf_bytes(&mark));
-    /* Listing can take minutes, so it is skipped at a known address. */
-    const bool works = is_known ? fetch_owner_object(s, &c) && try_writing(s, &c)
-                                : test_all_store_operations(s, &c);
-    if (!works && (!is_known || c.outcome == S3_REFUSED)) return say_failure(&c, why);
+    /* An object store address that has worked before is not tested with a listing, which can take
+     * minutes. */
+    const bool works = is_known
+                           ? fetch_ownership_marker_object(s, &c) && test_store_is_writable(s, &c)
+                           : test_all_store_operations(s, &c);
+    if (!works && (!is_known || c.outcome == S3_REFUSED)) return append_s3_failure_message(&c, why);
     if (!works) raise_failure_alarm(s, &c, FAILS_ALL);
     if (!is_known) TRY(file_replace(s->mark, buf_bytes(&mark), MARK_MODE));
     TRY(db_follower_note(f, s->mark));
-    return worker_start(watch_store, s, &s->watch);
+    return worker_start(monitor_object_store, s, &s->watch);
 }
 
-enum gz_err object_store_remove_marker_file(struct object_store *s)
+enum gz_err object_store_remove_local_marker_file(struct object_store *s)
 {
     return unlink(s->mark) == 0 || errno == ENOENT ? folder_sync(s->folder) : GZ_IO;
 }
@@ -372,23 +390,23 @@ const char *object_store_address(const struct object_store *s)
     return s->address;
 }
 
-/* --- the owner -------------------------------------------------------------------------------- */
+/* --- ownership of the stored objects ---------------------------------------------------------- */
 
 enum gz_err object_store_check_owner(struct object_store *s)
 {
     DEFER(s3_call_fini) struct s3_call c = {0};
     TRY(object_store_admit(s));
-    if (!fetch_owner_object(s, &c)) return report_failed_s3_call(s, &c, FAILS_ALL);
-    return is_owner(s, &c) ? GZ_OK : GZ_DENIED;
+    if (!fetch_ownership_marker_object(s, &c)) return report_failed_s3_call(s, &c, FAILS_ALL);
+    return is_this_installation_the_owner(s, &c) ? GZ_OK : GZ_DENIED;
 }
 
-enum gz_err object_store_take_ownership(struct object_store *s)
+enum gz_err object_store_claim_for_installation(struct object_store *s)
 {
     const struct stored_object owner = {OWNER_OBJECT, {.p = s->own_name.p, .n = s->own_name.n}};
     return object_store_put(s, &owner, 1);
 }
 
-/* --- objects ---------------------------------------------------------------------------------- */
+/* --- uploading, downloading, deleting and listing objects ------------------------------------- */
 
 enum gz_err object_store_admit(const struct object_store *s)
 {
@@ -403,7 +421,7 @@ enum gz_err object_store_put(struct object_store *s, const struct stored_object 
     if (calls == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < n; i++) {
         init_s3_call(s, S3_PUT, list[i].name, &calls[i]);
-        calls[i].span = list[i].content;
+        calls[i].body_buffer_or_file = list[i].content;
     }
     const struct s3_call *failed = s3_run_calls(s->s3, calls, n);
     const enum gz_err e = failed == NULL ? GZ_OK : report_failed_s3_call(s, failed, FAILS_WRITING);
@@ -412,10 +430,10 @@ enum gz_err object_store_put(struct object_store *s, const struct stored_object 
     return e;
 }
 
-enum gz_err object_store_confirm_identity(struct object_store *s)
+enum gz_err object_store_verify_is_right_store(struct object_store *s)
 {
     DEFER(s3_call_fini) struct s3_call c = {0};
-    return fetch_owner_object(s, &c) ? GZ_OK : report_failed_s3_call(s, &c, FAILS_ALL);
+    return fetch_ownership_marker_object(s, &c) ? GZ_OK : report_failed_s3_call(s, &c, FAILS_ALL);
 }
 
 enum gz_err object_store_get(struct object_store *s, const char *name, struct s3_span *into)
@@ -423,13 +441,13 @@ enum gz_err object_store_get(struct object_store *s, const char *name, struct s3
     DEFER(s3_call_fini) struct s3_call c = {0};
     if ((s->failing & FAILS_READING) != 0) return GZ_BUSY;
     init_s3_call(s, S3_GET, name, &c);
-    c.span = *into;
+    c.body_buffer_or_file = *into;
     if (s3_run_calls(s->s3, &c, 1) == NULL) {
-        into->n = c.moved;
+        into->n = c.transferred_bytes;
         return GZ_OK;
     }
     if (c.outcome != S3_NO_KEY && c.outcome != S3_TOO_LARGE) return report_failed_s3_call(s, &c, 0);
-    TRY(object_store_confirm_identity(s));
+    TRY(object_store_verify_is_right_store(s));
     return c.outcome == S3_NO_KEY ? GZ_MISSING : GZ_LIMIT;
 }
 
@@ -437,7 +455,8 @@ enum gz_err object_store_remove(struct object_store *s, const char *name)
 {
     DEFER(s3_call_fini) struct s3_call c = {0};
     TRY(object_store_admit(s));
-    return call_store(s, S3_DELETE, name, &c) ? GZ_OK : report_failed_s3_call(s, &c, FAILS_WRITING);
+    return send_store_request(s, S3_DELETE, name, &c) ? GZ_OK
+                                                      : report_failed_s3_call(s, &c, FAILS_WRITING);
 }
 
 void object_store_delete_later(struct object_store *s, const char *name)
@@ -448,44 +467,47 @@ void object_store_delete_later(struct object_store *s, const char *name)
     worker_wake(s->watch);
 }
 
-struct listing {
-    const char    *place;
-    int64_t        date_s;
+struct object_listing_context {
+    const char    *key_prefix;
+    int64_t        store_time_s;
     object_visitor visit;
     void          *ctx;
 };
 
-static enum gz_err visit_key(void *ctx, const char *key, struct time written)
+static enum gz_err visit_listed_object(void *ctx, const char *key, struct time written)
 {
-    const struct listing *l = ctx;
-    if (!bytes_starts(bytes_str(key), bytes_str(l->place))) return GZ_OK;
-    return l->visit(l->ctx, key + strlen(l->place), written,
-                    l->date_s > 0 ? l->date_s - written.s : 0);
+    const struct object_listing_context *l = ctx;
+    if (!bytes_starts(bytes_str(key), bytes_str(l->key_prefix))) return GZ_OK;
+    return l->visit(l->ctx, key + strlen(l->key_prefix), written,
+                    l->store_time_s > 0 ? l->store_time_s - written.s : 0);
 }
 
-/* Visits the page at *at, and advances *at. A failed listing does not block other requests: the
- * store may only be slow at listing, and the monitor detects a real outage. */
-static enum gz_err visit_page(struct object_store *s, struct s3_cursor *at, struct listing *l)
+/* Visits the objects of the listing page at *cursor, and advances *cursor. A failed listing does
+ * not block other requests: the store may only be slow at listing, and the monitor thread detects a
+ * real outage. */
+static enum gz_err visit_listing_page(struct object_store *s, struct s3_cursor *cursor,
+                                      struct object_listing_context *listing)
 {
     DEFER(s3_call_fini) struct s3_call     c = {0};
     DEFER(s3_cursor_fini) struct s3_cursor next = {0}, again = {0};
-    if (!read_page(s, "", (struct s3_listing_page){at, 0}, &c, &next))
+    if (!fetch_listing_page(s, "", (struct s3_listing_page_request){cursor, 0}, &c, &next))
         return s->are_lists_ending ? GZ_BUSY : report_failed_read(&c);
-    l->date_s = c.date_s;
-    TRY(s3_xml_parse_listing_page(buf_bytes(&c.text), at, visit_key, l, &again));
-    at->is_key = next.is_key;
-    at->text.n = 0;
-    return buf_add(&at->text, buf_bytes(&next.text));
+    listing->store_time_s = c.date_s;
+    TRY(s3_xml_parse_listing_page(buf_bytes(&c.response_body), cursor, visit_listed_object, listing,
+                                  &again));
+    cursor->is_object_key = next.is_object_key;
+    cursor->text.n = 0;
+    return buf_add(&cursor->text, buf_bytes(&next.text));
 }
 
 enum gz_err object_store_list(struct object_store *s, object_visitor visit, void *ctx)
 {
     DEFER(s3_cursor_fini) struct s3_cursor at = {0};
-    struct listing                         l = {.place = s->place, .visit = visit, .ctx = ctx};
-    do TRY(visit_page(s, &at, &l));
+    struct object_listing_context          l = {.key_prefix = s->place, .visit = visit, .ctx = ctx};
+    do TRY(visit_listing_page(s, &at, &l));
     while (at.text.n > 0);
-    return object_store_confirm_identity(
-        s); /* A store that has lost its data also lists nothing. */
+    return object_store_verify_is_right_store(
+        s); /* Verify the store, because an empty listing may mean that it was wiped. */
 }
 
 void object_store_abort_listings(struct object_store *s)

@@ -1,16 +1,16 @@
-/* One vault's location in an S3 store, <prefix>/<id>/ (docs/dev/architecture.md). The id derives
- * from the vault's first master key, so installations never collide, but a restored copy shares its
- * source's location.
+/* Stores one vault's encrypted files in S3, under <prefix>/<id>/ (docs/dev/architecture.md). The id
+ * derives from the vault's first master key, so installations never collide, but a restored copy
+ * uses the same location as its source.
  *
- * Two markers guard the location. The file `object-store` in the vault's folder shows that the
- * originals are in a store. The object `owner` proves that this is the right store, and names the
- * only folder whose process may delete objects other than those it has just written.
+ * A marker file `object-store` in the vault's folder shows that the files are in S3. An object
+ * named `owner` proves that this is the right store, and names the owning installation. Other
+ * installations may delete only objects that they have just written.
  *
  * In every function, GZ_BUSY means that the store is unreachable, slow or refusing, and an alarm
  * says which. GZ_IO refers to the local disk. Thread-safe. */
 #pragma once
 #include "store/db/db_follower.h"
-#include "vault/s3.h"
+#include "vault/s3_client.h"
 
 #define OBJECT_STORE_MARK "object-store"
 
@@ -20,8 +20,8 @@ struct object_store_options {
 };
 struct object_store;
 
-/* Explains a GZ_BUSY to the user. Returns a Chinese sentence while a store is failing, or else
- * NULL. */
+/* Returns a Chinese sentence that tells the user that the object store is unavailable, or NULL if
+ * it is working. */
 const char *object_store_trouble(void);
 
 /* Opens the store for reading, without sending a request. *out stays NULL if none is configured.
@@ -36,35 +36,37 @@ void        object_store_close(struct object_store **s); /* Use with DEFER. */
 enum gz_err object_store_check(const struct object_store_options *o, const char *folder,
                                struct buf *why);
 bool        object_store_is_marked(const char *folder);
-/* Enables writing. This tests every needed operation, writes the owner object and the folder's
- * marker file if they are missing, notifies f of that file, and starts a monitor thread. While the
- * store is known to fail, calls are refused at once. GZ_DENIED: the store refuses access, or is the
- * wrong one. GZ_BUSY: it is unavailable, and has never worked at this address. */
+/* Enables writing to the object store. It tests the store, creates the ownership object and the
+ * local marker file if they are missing, and starts a monitor thread. f, which copies data to a
+ * backup disk, is notified of the marker file. GZ_DENIED: the store refuses access, or is the wrong
+ * one. GZ_BUSY: it is unavailable, and has never worked at this address. */
 enum gz_err object_store_start(struct object_store *s, struct db_follower *f, struct buf *why);
 /* Removes the file that records that the vault's files are in an object store. Call it once the
  * vault's folder holds all of them again. */
-enum gz_err object_store_remove_marker_file(struct object_store *s);
-/* The URL of the vault's location. */
+enum gz_err object_store_remove_local_marker_file(struct object_store *s);
+/* Returns the URL under which the vault's objects are stored. */
 const char *object_store_address(const struct object_store *s);
 
-/* Confirms that the right store is answering. Call it before trusting a negative response. */
-enum gz_err object_store_confirm_identity(struct object_store *s);
+/* Checks that the server that answers is the configured object store, not a gateway or another
+ * store. Call it before trusting a response that an object is missing. */
+enum gz_err object_store_verify_is_right_store(struct object_store *s);
 /* Checks that this installation owns the vault's objects, and so may delete them. GZ_DENIED:
  * another installation is the owner. */
 enum gz_err object_store_check_owner(struct object_store *s);
 /* Makes this installation the owner of the vault's objects, who alone may delete them. */
-enum gz_err object_store_take_ownership(struct object_store *s);
+enum gz_err object_store_claim_for_installation(struct object_store *s);
 
 struct stored_object {
     const char    *name;
     struct s3_span content;
 };
-/* Returns GZ_BUSY if a put would be refused at once. It sends no request. */
+/* Returns GZ_BUSY if the store is known to be failing, so that an upload would be refused. It sends
+ * no request. */
 enum gz_err object_store_admit(const struct object_store *s);
 /* Uploads the objects in parallel. After an error, any of them may exist. */
 enum gz_err object_store_put(struct object_store *s, const struct stored_object *list, size_t n);
-/* Downloads an object into the file of *into. into->n is the size limit on entry, and the size on
- * return. GZ_LIMIT: the object is larger. GZ_MISSING: the right store confirms that it does not
+/* Downloads an object into the file that *into describes. into->n is the size limit on entry, and
+ * the object's size on return. GZ_LIMIT: the object is larger. GZ_MISSING: the object does not
  * exist. */
 enum gz_err object_store_get(struct object_store *s, const char *name, struct s3_span *into);
 /* Deletes an object, which need not exist. The caller must check the ownership. */
@@ -72,8 +74,8 @@ enum gz_err object_store_remove(struct object_store *s, const char *name);
 /* Queues an object for deletion by the monitor thread, for callers that must not wait. If that
  * fails, a later clean-up removes the object. */
 void        object_store_delete_later(struct object_store *s, const char *name);
-/* object_store_list visits all of the vault's objects. age_s is by the store's clock, or 0 if the
- * store sends no date. */
+/* object_store_list visits all of the vault's objects. age_s is the object's age by the store's
+ * clock, or 0 if the store sends no date. */
 typedef enum gz_err (*object_visitor)(void *ctx, const char *name, struct time written,
                                       int64_t age_s);
 enum gz_err object_store_list(struct object_store *s, object_visitor visit, void *ctx);

@@ -1,4 +1,4 @@
-/* A keyed hash for a caller that cannot open the vault yet. */
+/* Computes a vault's keyed hash for a caller that cannot open the vault yet. */
 #pragma once
 #include "vault/vault.h"
 

@@ -1,6 +1,6 @@
-/* Resolves a user-supplied URL to the base URL of a chain. A log or a member's node serves the
- * chain at the URL itself. A court serves each mirror one level below, under the SHA-256 of its
- * origin. */
+/* Resolves a user-supplied URL to the base URL of a chain. A log server or a consortium node serves
+ * the chain at the URL itself. A court serves its copy of each chain at URL/HASH, where HASH is the
+ * SHA-256 of the chain's name (origin). */
 #pragma once
 #include "host/http_client.h"
 

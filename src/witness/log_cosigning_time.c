@@ -10,7 +10,7 @@ struct entry_cosigning_time log_find_cosigning_time(struct log_service *s, uint6
     (void)!checkpoint_store_covering(s->store, index, NULL, &kept);
     struct entry_cosigning_time known = {kept.quorum_time,
                                          s->node_url[0] == 0 || kept.size == index + 1};
-    if (known.time == 0 || known.is_first || http_client_new(&http) != GZ_OK ||
+    if (known.time == 0 || known.is_known_earliest || http_client_new(&http) != GZ_OK ||
         log_remote_first_time(&s->remote, http, index, &first) != GZ_OK)
         return known;
     return (struct entry_cosigning_time){first < known.time ? first : known.time, true};

@@ -1,16 +1,16 @@
-/* Finds when an entry was first cosigned. A process that follows a remote log has only the
- * checkpoints that arrived while it ran, so it asks the log for the first one that covers the
- * entry. */
+/* Finds when the witnesses first cosigned a log entry. A process that uses a remote log server has
+ * only the checkpoints that arrived while it ran, so it asks that server for the first checkpoint
+ * that includes the entry. */
 #pragma once
 #include "witness/log_service.h"
 
 struct entry_cosigning_time {
     /* When the entry was first cosigned, in Unix seconds. 0 if it is not cosigned yet. */
     uint64_t time;
-    /* The time is that of the first checkpoint that covers the entry. If false, the log did not
-     * answer, and an earlier checkpoint may exist. */
-    bool     is_first;
+    /* True if `time` is certain to be the entry's first cosigning. False if the remote log server
+     * could not be asked for an earlier checkpoint. */
+    bool     is_known_earliest;
 };
-/* Finds when the entry at this log index was first cosigned. It may block for up to
- * REMOTE_LOOKUP_MS while it asks the log. */
+/* Finds when the witnesses first cosigned the entry at this log index. It may block for up to
+ * REMOTE_LOOKUP_MS while it queries a remote log server. */
 struct entry_cosigning_time log_find_cosigning_time(struct log_service *s, uint64_t index);

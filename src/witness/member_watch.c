@@ -26,7 +26,7 @@ struct member_watch {
     struct members_seen seen;
 };
 
-/* --- one witness ------------------------------------------------------------------------------ */
+/* --- polling one witness's checkpoint --------------------------------------------------------- */
 
 /* Builds the URL of a witness's checkpoint. A witness serves its copy of each log under the hash of
  * the log's name (origin). */
@@ -41,25 +41,26 @@ static enum gz_err make_witness_checkpoint_url(struct bytes base, struct bytes o
     return base.n == 0 || n < 0 || n >= URL_SIZE ? GZ_LIMIT : GZ_OK;
 }
 
-static void poll_witness_checkpoint(struct member_watch *w, const struct policy *policy, size_t i,
-                                    struct polled_witness_status *out)
+static void poll_witness_checkpoint(struct member_watch *w, const struct policy *policy,
+                                    size_t witness_index, struct polled_witness_status *out)
 {
     DEFER(http_answer_fini) struct http_answer a = {0};
     struct bytes                               base;
     char                                       url[URL_SIZE];
     struct cosigned                            seen = {0};
-    const struct key                          *k = policy_witness(policy, i, &base);
+    const struct key                          *k = policy_witness(policy, witness_index, &base);
     (void)snprintf(out->name, sizeof out->name, "%s", k->name);
-    out->standing = log_service_standing(w->log, k->name);
+    out->membership_state = log_service_standing(w->log, k->name);
     if (make_witness_checkpoint_url(base, w->origin, url) != GZ_OK ||
         http_get(w->http, url, MEMBER_ANSWER_MS, CHECKPOINT_NOTE_MAX, &a) != GZ_OK)
         return;
-    /* A checkpoint counts only if the witness itself has signed it. 404 means that it has cosigned
-     * nothing yet. */
-    out->is_reached = a.status == 404 ||
-                      (a.status == 200 && cosigned_by(buf_bytes(&a.body), w->origin, k, &seen));
+    /* A witness counts as reachable if it returns a checkpoint that it has signed itself, or 404,
+     * which means that it has cosigned nothing yet. */
+    out->is_reachable =
+        a.status == 404 ||
+        (a.status == 200 && checkpoint_is_cosigned_by(buf_bytes(&a.body), w->origin, k, &seen));
     out->size = seen.size;
-    out->time = seen.time;
+    out->cosigned_s = seen.time;
 }
 
 static const struct polled_witness_status *find_witness_status(const struct members_seen *seen,
@@ -70,26 +71,27 @@ static const struct polled_witness_status *find_witness_status(const struct memb
     return NULL;
 }
 
-/* Keeps a witness's last known size and time while it does not answer. */
-static void keep_last_status_if_silent(struct member_watch *w, const struct key *k,
-                                       struct polled_witness_status *m)
+/* If a witness does not answer, keeps the log size and the time of its last known cosignature. */
+static void keep_last_status_if_unreachable(struct member_watch *w, const struct key *k,
+                                            struct polled_witness_status *m)
 {
     const struct polled_witness_status *known = find_witness_status(&w->seen, m->name);
     struct cosigned                     last = {0};
-    if (m->is_reached) return;
-    if (known != NULL) last = (struct cosigned){known->size, known->time};
+    if (m->is_reachable) return;
+    if (known != NULL) last = (struct cosigned){known->size, known->cosigned_s};
     else (void)!last_cosigned(log_service_checkpoints(w->log), w->origin, k, &last);
     m->size = last.size;
-    m->time = last.time;
-    m->silent_since = known != NULL && !known->is_reached ? known->silent_since : clock_now().s;
+    m->cosigned_s = last.time;
+    m->unreachable_since_s =
+        known != NULL && !known->is_reachable ? known->unreachable_since_s : clock_now().s;
 }
 
-/* --- all witnesses ---------------------------------------------------------------------------- */
+/* --- polling all witnesses and checking the quorum -------------------------------------------- */
 
 static bool has_quorum(const struct policy *policy, const struct members_seen *seen)
 {
     uint64_t times[POLICY_MEMBERS_MAX] = {0};
-    for (size_t i = 0; i < seen->n; i++) times[i] = seen->members[i].is_reached;
+    for (size_t i = 0; i < seen->n; i++) times[i] = seen->members[i].is_reachable;
     return policy_is_met(policy, times);
 }
 
@@ -116,9 +118,9 @@ static void assess_witness_lag_and_quorum(struct member_watch *w, const struct p
     const bool is_settled = clock_now().s > (int64_t)newest.quorum_time + MEMBER_SLOW_S;
     for (size_t i = 0; i < seen->n; i++) {
         struct polled_witness_status *m = &seen->members[i];
-        keep_last_status_if_silent(w, policy_witness(policy, i, NULL), m);
-        m->is_behind =
-            m->size < newest.size && (is_settled || m->time + MEMBER_SLOW_S < newest.quorum_time);
+        keep_last_status_if_unreachable(w, policy_witness(policy, i, NULL), m);
+        m->is_behind = m->size < newest.size &&
+                       (is_settled || m->cosigned_s + MEMBER_SLOW_S < newest.quorum_time);
     }
     seen->has_quorum = has_quorum(policy, seen);
     seen->waits_since = cosigning_stalled_since(w);
@@ -137,8 +139,6 @@ static int64_t poll_all_witnesses(void *ctx)
     pthread_mutex_unlock(&w->lock);
     return MEMBER_EVERY_MS;
 }
-
-/* --- public functions ------------------------------------------------------------------------- */
 
 enum gz_err member_watch_open(struct log_service *log, struct bytes origin,
                               struct member_watch **out)
@@ -177,7 +177,7 @@ bool members_are_stuck(const struct members_seen *seen)
     return seen->n > 0 && (!seen->has_quorum || seen->waits_since != 0);
 }
 
-unsigned policy_witnesses_needed(const struct policy *policy)
+unsigned policy_count_witnesses_for_quorum(const struct policy *policy)
 {
     const size_t n = policy_count_witnesses(policy);
     size_t       most_in_vain = 0, least_met = n + 1;

@@ -9,10 +9,11 @@
 struct node_choice {
     size_t          n;
     char           *urls[NODES_MAX];
-    pthread_mutex_t lock; /* guards the members below */
+    pthread_mutex_t lock; /* Protects the members below. */
     size_t          current;
     uint64_t        newest;
-    /* The checkpoint size that a failed node must reach to be used again. */
+    /* For each chain node that has failed, the log size that it must report before it is used
+     * again. */
     uint64_t        owed[NODES_MAX];
 };
 
@@ -67,31 +68,33 @@ uint64_t node_choice_newest(struct node_choice *c)
     return newest;
 }
 
-static void switch_node(struct node_choice *c, size_t node)
+static void switch_to_chain_node(struct node_choice *c, size_t node_index)
 {
-    if (node != c->current) log_line(LOG_INFO, "remote", "now using the node %s", c->urls[node]);
-    c->current = node;
+    if (node_index != c->current)
+        log_line(LOG_INFO, "remote", "now using the node %s", c->urls[node_index]);
+    c->current = node_index;
 }
 
 void node_choice_note_failure(struct node_choice *c, size_t node)
 {
     pthread_mutex_lock(&c->lock);
     c->owed[node] = c->newest + 1;
-    if (node == c->current) switch_node(c, (node + 1) % c->n);
+    if (node == c->current) switch_to_chain_node(c, (node + 1) % c->n);
     pthread_mutex_unlock(&c->lock);
 }
 
-/* Nodes are compared with the previous poll's largest size, because a busy chain grows between two
- * answers. */
+/* Switches to the first chain node that answers and is up to date. A node is up to date if its log
+ * is as large as the largest seen in earlier polls. Sizes from the current poll are not compared,
+ * because a busy chain grows between two nodes' answers. */
 void node_choice_note_survey(struct node_choice *c, const struct node_seen *seen)
 {
     pthread_mutex_lock(&c->lock);
     for (size_t i = 0; i < c->n; i++) {
         if (!seen[i].answers || seen[i].size < c->newest || seen[i].size < c->owed[i]) continue;
-        switch_node(c, i);
+        switch_to_chain_node(c, i);
         break;
     }
-    if (c->n > 1 && !seen[c->current].answers) switch_node(c, (c->current + 1) % c->n);
+    if (c->n > 1 && !seen[c->current].answers) switch_to_chain_node(c, (c->current + 1) % c->n);
     for (size_t i = 0; i < c->n; i++)
         if (seen[i].size > c->newest) c->newest = seen[i].size;
     pthread_mutex_unlock(&c->lock);

@@ -23,11 +23,12 @@ void        node_choice_free(struct node_choice **c);
 size_t      node_choice_count(const struct node_choice *c);
 const char *node_choice_url(const struct node_choice *c, size_t node);
 size_t      node_choice_current(struct node_choice *c);
-/* Returns the largest checkpoint size that any node has shown. */
+/* Returns the largest log size that any chain node has reported. */
 uint64_t    node_choice_newest(struct node_choice *c);
 
-/* Switches away from a node that gave no result for a submission. The node is preferred again once
- * it shows a newer checkpoint, which proves that its engine works. */
+/* Switches away from a chain node that did not answer a submission. The node can be chosen again
+ * once it reports a larger log, which proves that it is working. */
 void node_choice_note_failure(struct node_choice *c, size_t node);
-/* Updates the choice from a poll of all nodes. seen has one entry per node. */
+/* Chooses the node to use, given the results of polling all nodes. `seen` has one entry per
+ * node. */
 void node_choice_note_survey(struct node_choice *c, const struct node_seen *seen);

@@ -37,7 +37,7 @@ void publish_times_cosigned(struct publish_times *p, uint64_t size, int64_t now_
     memmove(p->waiting, p->waiting + n, p->waiting_n * sizeof p->waiting[0]);
 }
 
-struct hourly_publish_delay publish_times_of_hour(const struct publish_times *p, int64_t hour)
+struct hourly_publish_delay publish_delay_stats_of_hour(const struct publish_times *p, int64_t hour)
 {
     const struct hourly_publish_delay *h = &p->hours[hour % PUBLISH_HOURS];
     return h->hour == hour ? *h : (struct hourly_publish_delay){.hour = hour};

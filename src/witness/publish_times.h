@@ -1,12 +1,13 @@
-/* Hourly statistics, for the last day, of how long entries wait until a quorum has cosigned them.
- * Pure: the caller supplies the times. */
+/* Hourly statistics, for the last day, of how long log entries wait until a quorum has cosigned
+ * them. The module reads no clock: the caller supplies the times. */
 #pragma once
 #include <stddef.h>
 #include <stdint.h>
 
 enum {
     PUBLISH_HOURS = 24,
-    /* The most groups of entries tracked at once. Further groups are not measured. */
+    /* The most batches of log entries that can be timed at once while they wait to be cosigned.
+     * Further batches are not measured. */
     PUBLISH_WAITING_MAX = 256,
 };
 struct hourly_publish_delay {
@@ -30,5 +31,7 @@ struct publish_times {
 void publish_times_taken(struct publish_times *p, uint64_t size, int64_t now_ms);
 /* Records that a quorum has cosigned the first `size` entries. now_s is in Unix seconds. */
 void publish_times_cosigned(struct publish_times *p, uint64_t size, int64_t now_ms, int64_t now_s);
-/* Returns the statistics of one hour. `entries` is 0 if nothing was measured. */
-struct hourly_publish_delay publish_times_of_hour(const struct publish_times *p, int64_t hour);
+/* Returns how long log entries waited to be cosigned in the given hour. `entries` is 0 if nothing
+ * was measured. */
+struct hourly_publish_delay publish_delay_stats_of_hour(const struct publish_times *p,
+                                                        int64_t                     hour);

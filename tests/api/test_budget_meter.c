@@ -1,16 +1,16 @@
 /* Counting requests against budgets. Each test has its own hour, because the counts are global. */
-#include "api/budget_meter.h"
+#include "api/rate_limiter.h"
 
 #include <stdio.h>
 
 #include "check.h"
 
-static enum budget_verdict ask_once(enum budget_kind kind, const char *spender, int64_t now_s)
+static enum rate_limit_verdict ask_once(enum budget_kind kind, const char *spender, int64_t now_s)
 {
-    DEFER(budget_meter_leave) struct budget_pass pass = {0};
-    int64_t                                      wait_s;
-    return budget_meter_enter(&(struct budget_request){kind, bytes_str(spender), 0, now_s}, &pass,
-                              &wait_s);
+    DEFER(rate_limiter_release_request) struct rate_limit_reservation pass = {0};
+    int64_t                                                           wait_s;
+    return rate_limiter_admit_request(
+        &(struct rate_limit_request){kind, bytes_str(spender), 0, now_s}, &pass, &wait_s);
 }
 
 static void a_budget_returns_with_the_next_period(void **state)
@@ -45,18 +45,18 @@ static void strangers_cannot_displace_a_persons_count(void **state)
 
 static void memory_is_shared_and_given_back(void **state)
 {
-    struct budget_pass    held = {0}, second = {0};
-    int64_t               wait_s;
-    struct budget_request r = {BUDGET_UPLOAD, BYTES_LIT("d"), budget_of(BUDGET_UPLOAD)->held_bytes,
-                               300000};
+    struct rate_limit_reservation held = {0}, second = {0};
+    int64_t                       wait_s;
+    struct rate_limit_request     r = {BUDGET_UPLOAD, BYTES_LIT("d"),
+                                       budget_of(BUDGET_UPLOAD)->held_bytes, 300000};
     (void)state;
-    assert_int_equal(budget_meter_enter(&r, &held, &wait_s), BUDGET_GRANTED);
-    r.spender = bytes_str("e");
-    r.bytes = 1;
-    assert_int_equal(budget_meter_enter(&r, &second, &wait_s), BUDGET_NO_MEMORY);
-    budget_meter_leave(&held);
-    assert_int_equal(budget_meter_enter(&r, &second, &wait_s), BUDGET_GRANTED);
-    budget_meter_leave(&second);
+    assert_int_equal(rate_limiter_admit_request(&r, &held, &wait_s), BUDGET_GRANTED);
+    r.caller_id = bytes_str("e");
+    r.memory_bytes = 1;
+    assert_int_equal(rate_limiter_admit_request(&r, &second, &wait_s), BUDGET_NO_MEMORY);
+    rate_limiter_release_request(&held);
+    assert_int_equal(rate_limiter_admit_request(&r, &second, &wait_s), BUDGET_GRANTED);
+    rate_limiter_release_request(&second);
 }
 
 int main(void)

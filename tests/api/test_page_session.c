@@ -1,5 +1,5 @@
 /* Sessions of the pages: how long they last, and what does not open one. */
-#include "api/page_session.h"
+#include "api/login_session.h"
 
 #include "app/people/second_factor.h"
 #include "store/store_fixture.h"
@@ -13,17 +13,17 @@ static struct time time_later(int64_t seconds)
 
 static void begin_session_at(enum route_listener door)
 {
-    struct page_session s;
-    assert_ok(page_session_begin(db, door, &(struct account){.id = 7}, BYTES_LIT(""), time_later(0),
-                                 cookie, &s));
+    struct login_session s;
+    assert_ok(login_session_begin(db, door, &(struct account){.id = 7}, BYTES_LIT(""),
+                                  time_later(0), cookie, &s));
 }
 
 static enum gz_err find_after(enum route_listener door, int64_t seconds, bool is_attended)
 {
-    struct page_session s;
-    TRY(page_session_find(db, door, bytes_str(cookie), time_later(seconds), &s));
-    assert_int_equal(s.row.who, 7);
-    if (is_attended) page_session_touch(db, &s, time_later(seconds));
+    struct login_session s;
+    TRY(login_session_find(db, door, bytes_str(cookie), time_later(seconds), &s));
+    assert_int_equal(s.row.user_id, 7);
+    if (is_attended) login_session_record_activity(db, &s, time_later(seconds));
     return GZ_OK;
 }
 
@@ -44,38 +44,38 @@ static void each_listener_and_mode_has_its_limits(void **state)
     sign_in_mode_configure(true, NULL);
     assert_limits(AT_BANK_PAGES, 15, 8);
     assert_limits(AT_COURT_PAGES, 15, 8);
-    assert_limits(AT_PHONE, 10, 1);
+    assert_limits(AT_CUSTOMER_PAGES, 10, 1);
     assert_limits(AT_BANK_SOCKET, 480, 8);
     sign_in_mode_configure(false, NULL);
     assert_limits(AT_BANK_PAGES, 30, 12);
-    assert_limits(AT_PHONE, 30, 12);
+    assert_limits(AT_CUSTOMER_PAGES, 30, 12);
     assert_limits(AT_PARTY_PAGES, 10, 1);
 }
 
 static void only_its_own_cookie_and_listener_open_a_session(void **state)
 {
     (void)state;
-    begin_session_at(AT_PHONE);
+    begin_session_at(AT_CUSTOMER_PAGES);
     assert_err(find_after(AT_BANK_PAGES, 1, true), GZ_MISSING);
     for (size_t i = 0; i < PAGE_COOKIE_SIZE - 1; i++) {
         const char right = cookie[i];
         cookie[i] = right == '0' ? '1' : '0';
-        assert_err(find_after(AT_PHONE, 1, true), GZ_MISSING);
+        assert_err(find_after(AT_CUSTOMER_PAGES, 1, true), GZ_MISSING);
         cookie[i] = 0;
-        assert_err(find_after(AT_PHONE, 1, true), GZ_MISSING);
+        assert_err(find_after(AT_CUSTOMER_PAGES, 1, true), GZ_MISSING);
         cookie[i] = right;
     }
-    assert_ok(find_after(AT_PHONE, 1, true));
-    assert_ok(page_session_end(db, bytes_str(cookie)));
-    assert_err(find_after(AT_PHONE, 1, true), GZ_MISSING);
+    assert_ok(find_after(AT_CUSTOMER_PAGES, 1, true));
+    assert_ok(login_session_end(db, bytes_str(cookie)));
+    assert_err(find_after(AT_CUSTOMER_PAGES, 1, true), GZ_MISSING);
 }
 
 static void a_read_does_not_wait_for_another_writer(void **state)
 {
     (void)state;
-    begin_session_at(AT_PHONE);
+    begin_session_at(AT_CUSTOMER_PAGES);
     assert_ok(db_begin(db));
-    assert_ok(find_after(AT_PHONE, 60, true));
+    assert_ok(find_after(AT_CUSTOMER_PAGES, 60, true));
     assert_ok(db_commit(db));
 }
 

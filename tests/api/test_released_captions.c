@@ -1,5 +1,5 @@
 /* Which values of an answer get their released wording back, and which stay as they are. */
-#include "api/legacy_captions.h"
+#include "api/legacy_client_captions.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* How many attempts may wait at the gate, and whom a full or blocked way does not keep out. */
-#include "api/sign_in_gate.h"
+#include "api/sign_in_limiter.h"
 
 #include <pthread.h>
 #include <sched.h>
@@ -13,10 +13,10 @@ static _Atomic int refused, admitted;
 /* Returns the status of the gate's own refusal, or 0. */
 static int attempt(enum sign_in_method way, uint64_t network, enum gz_err checked)
 {
-    struct sign_in_gate_attempt pass = {way, network, .now = {1000, 0}};
+    struct rate_limited_sign_in pass = {way, network, .now = {1000, 0}};
     struct http_reply           reply = {0};
-    if (sign_in_gate_enter(&pass, &reply) == GZ_OK)
-        (void)!sign_in_gate_leave(&pass, checked, &reply);
+    if (sign_in_limiter_admit_attempt(&pass, &reply) == GZ_OK)
+        (void)!sign_in_limiter_finish_attempt(&pass, checked, &reply);
     buf_fini(&reply.body);
     return reply.status;
 }
@@ -30,13 +30,13 @@ static void *attempt_in_crowd(void *network)
 
 static void a_crowd_is_refused_at_once_and_keeps_out_no_other(void **state)
 {
-    struct sign_in_gate_attempt first = {SIGN_IN_PHONE_PASSWORD, 1, .now = {1000, 0}};
+    struct rate_limited_sign_in first = {SIGN_IN_PHONE_PASSWORD, 1, .now = {1000, 0}};
     struct http_reply           reply = {0};
     pthread_t                   threads[CROWD + 2];
     uint64_t                    networks[CROWD + 2];
     (void)state;
     assert_int_equal(attempt(SIGN_IN_PHONE_PASSWORD, OFFICE, GZ_OK), 0);
-    assert_ok(sign_in_gate_enter(&first, &reply));
+    assert_ok(sign_in_limiter_admit_attempt(&first, &reply));
     for (int i = 0; i < CROWD + 2; i++) {
         /* The last two come once the places are full. One place is left for a known network. */
         while (i == CROWD && refused < CROWD + 1 - PHONE_PLACES) (void)sched_yield();
@@ -47,7 +47,7 @@ static void a_crowd_is_refused_at_once_and_keeps_out_no_other(void **state)
     assert_int_equal(attempt(SIGN_IN_NAMED_STAFF, 1, GZ_OK), 0);
     assert_int_equal(attempt(SIGN_IN_PHONE_TICKET, 1, GZ_OK), 0);
     assert_int_equal(admitted, 0);
-    assert_ok(sign_in_gate_leave(&first, GZ_OK, &reply));
+    assert_ok(sign_in_limiter_finish_attempt(&first, GZ_OK, &reply));
     for (int i = 0; i < CROWD + 2; i++) assert_int_equal(pthread_join(threads[i], NULL), 0);
     assert_int_equal(admitted, PHONE_PLACES);
 }

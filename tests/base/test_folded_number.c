@@ -18,7 +18,7 @@ static void one_number_in_many_typings(void **state)
     for (size_t i = 0; i < COUNT_OF(typed); i++) {
         fold(typed[i], &got);
         if (!bytes_eq(buf_bytes(&got), BYTES_LIT("JJ-1"))) fail_msg("%s", typed[i]);
-        assert_int_equal(folded_number_is_already_folded(bytes_str(typed[i])), i == 0);
+        assert_int_equal(loan_number_is_normalised(bytes_str(typed[i])), i == 0);
     }
 }
 
@@ -33,8 +33,8 @@ static void other_numbers_stay_apart(void **state)
         fold(others[i][0], &got);
         if (!bytes_eq(buf_bytes(&got), bytes_str(others[i][1]))) fail_msg("%s", others[i][0]);
     }
-    assert_false(folded_number_is_already_folded(BYTES_LIT("JJ--1")));
-    assert_false(folded_number_is_already_folded(BYTES_LIT("JJ-1-")));
+    assert_false(loan_number_is_normalised(BYTES_LIT("JJ--1")));
+    assert_false(loan_number_is_normalised(BYTES_LIT("JJ-1-")));
 }
 
 static void alike_numbers_have_the_same_parts(void **state)
@@ -46,7 +46,7 @@ static void alike_numbers_have_the_same_parts(void **state)
     (void)state;
     for (size_t i = 0; i < COUNT_OF(rows); i++) {
         DEFER(buf_fini) struct buf parts = {0};
-        assert_ok(folded_number_add_loose_form(bytes_str(rows[i][0]), &parts));
+        assert_ok(append_number_for_fuzzy_match(bytes_str(rows[i][0]), &parts));
         assert_true(bytes_eq(buf_bytes(&parts), bytes_str(rows[i][1])));
     }
 }

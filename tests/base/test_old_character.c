@@ -36,12 +36,12 @@ static void successors_are_those_of_the_standard(void **state)
         for (uint8_t c = runs[i].first; c <= runs[i].last; c++, n++) {
             const uint8_t  two[] = {runs[i].row, c};
             const uint32_t old = runs[i].old + c - runs[i].first;
-            assert_int_equal(old_character_successor(old), decode(cd, two));
+            assert_int_equal(obsolete_code_point_replacement(old), decode(cd, two));
             assert_true(old_character_is_private(old));
-            assert_false(old_character_is_private(old_character_successor(old)));
+            assert_false(old_character_is_private(obsolete_code_point_replacement(old)));
         }
     iconv_close(cd);
-    for (uint32_t r = 0; r < 0x110000; r++) n -= old_character_successor(r) != 0;
+    for (uint32_t r = 0; r < 0x110000; r++) n -= obsolete_code_point_replacement(r) != 0;
     assert_int_equal(n, 0);
 }
 

@@ -36,8 +36,8 @@ static void what_is_usual_stays_so(void **state)
 {
     (void)state;
     for (uint32_t r = 1; r < 0x110000; r++) {
-        const uint32_t usual = twin_character_usual_form(0, r, 0);
-        assert_int_equal(twin_character_usual_form(0, usual, 0), usual);
+        const uint32_t usual = lookalike_to_usual_character(0, r, 0);
+        assert_int_equal(lookalike_to_usual_character(0, usual, 0), usual);
         if (r >= 0x2f00 && r <= 0x2fd5) assert_in_range(usual, 0x4e00, 0x9fff);
         if (r >= 0x3400 && r <= 0x9fff) assert_int_equal(usual, r);
     }

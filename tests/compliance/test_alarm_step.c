@@ -1,5 +1,5 @@
 /* The life of one alarm, as transcripts. */
-#include "compliance/alarm_step.h"
+#include "compliance/alarm_state_machine.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,9 +19,9 @@ static void check_alarm_trace(struct alarm a, const char *events, const char *ex
         struct alarm_event e = {
             .by = "周宁", .now = {s, 0}, .now_ms = s * 1000, .quiet_ms = ALARM_QUIET_MS};
         if (*rest == 't') e.kind = ALARM_TICK;
-        else if (*rest == 'n') e.kind = ALARM_NOTE;
+        else if (*rest == 'n') e.kind = ALARM_ACKNOWLEDGE;
         else e.level = (enum alarm_level)(strchr(causes, *rest) - causes);
-        const enum alarm_transition move = alarm_step(&a, &e);
+        const enum alarm_transition move = alarm_handle_event(&a, &e);
         const size_t                n = strlen(trace);
         if (move != ALARM_STAYS)
             (void)snprintf(trace + n, sizeof trace - n, "%ld %s %s; ", s, moves[move],
@@ -65,11 +65,12 @@ static void a_higher_level_wants_a_new_note(void **state)
 {
     (void)state;
     struct alarm a = {.code = ALARM_DISK_FULL};
-    (void)alarm_step(&a, &(struct alarm_event){.level = ALARM_ORANGE, .now = {1, 0}});
-    (void)alarm_step(&a, &(struct alarm_event){.kind = ALARM_NOTE, .by = "周宁", .now = {2, 0}});
-    (void)alarm_step(&a, &(struct alarm_event){.level = ALARM_ORANGE, .now = {3, 0}});
+    (void)alarm_handle_event(&a, &(struct alarm_event){.level = ALARM_ORANGE, .now = {1, 0}});
+    (void)alarm_handle_event(
+        &a, &(struct alarm_event){.kind = ALARM_ACKNOWLEDGE, .by = "周宁", .now = {2, 0}});
+    (void)alarm_handle_event(&a, &(struct alarm_event){.level = ALARM_ORANGE, .now = {3, 0}});
     assert_string_equal(a.noted_by, "周宁");
-    (void)alarm_step(&a, &(struct alarm_event){.level = ALARM_RED, .now = {4, 0}});
+    (void)alarm_handle_event(&a, &(struct alarm_event){.level = ALARM_RED, .now = {4, 0}});
     assert_int_equal(a.noted_at.s, 0);
     assert_int_equal(a.since.s, 1);
 }

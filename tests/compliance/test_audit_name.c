@@ -9,7 +9,8 @@
 
 static const char *label_of(const char *route, const char *event, const char *detail)
 {
-    const struct audit_name *name = audit_name_of((struct audit_action){route, event, detail});
+    const struct audit_action_display_name *name =
+        audit_action_find_display_name((struct logged_action_key){route, event, detail});
     return name == NULL ? "" : name->label;
 }
 
@@ -35,7 +36,7 @@ static void the_most_specific_key_wins(void **state)
         assert_string_equal(label_of(rows[i][0], rows[i][1], rows[i][2]), rows[i][3]);
 }
 
-static void assert_key_is_sound(const char *key, const struct audit_name *name)
+static void assert_key_is_sound(const char *key, const struct audit_action_display_name *name)
 {
     char        route[160];
     const char *mark = strchr(key, '#');
@@ -48,8 +49,9 @@ static void assert_key_is_sound(const char *key, const struct audit_name *name)
 static void each_name_and_key_occurs_once(void **state)
 {
     (void)state;
-    for (const struct audit_name *a = audit_names; a < audit_names + audit_names_n; a++) {
-        for (const struct audit_name *b = audit_names; b < a; b++)
+    for (const struct audit_action_display_name *a = audit_names; a < audit_names + audit_names_n;
+         a++) {
+        for (const struct audit_action_display_name *b = audit_names; b < a; b++)
             assert_string_not_equal(a->label, b->label);
         assert_null(strpbrk(a->label, "_."));
         for (const char *const *key = a->keys; *key != NULL; key++) assert_key_is_sound(*key, a);
@@ -68,10 +70,13 @@ static void only_details_of_the_table_are_stored(void **state)
     struct bytes      copy = BYTES_LIT("authority-2.pdf"), typed = BYTES_LIT("林晓岚.pdf"),
                  empty = BYTES_LIT(""), unknown = {0};
     (void)state;
-    assert_string_equal(audit_detail_of(paper, "", read_given, &copy), "{name}=authority*");
-    assert_string_equal(audit_detail_of(paper, "", read_given, &typed), "");
-    assert_string_equal(audit_detail_of("POST /api/import", "", read_given, &empty), "confirmed=");
-    assert_string_equal(audit_detail_of("POST /api/import", "", read_given, &unknown), "");
+    assert_string_equal(audit_find_matching_condition(paper, "", read_given, &copy),
+                        "{name}=authority*");
+    assert_string_equal(audit_find_matching_condition(paper, "", read_given, &typed), "");
+    assert_string_equal(audit_find_matching_condition("POST /api/import", "", read_given, &empty),
+                        "confirmed=");
+    assert_string_equal(audit_find_matching_condition("POST /api/import", "", read_given, &unknown),
+                        "");
 }
 
 /* The OpenAPI documents do not list these acts. */
@@ -81,9 +86,10 @@ static void each_step_of_a_procedure_has_a_name(void **state)
                                          "POST /control/incidents", "POST /control/exit"};
     (void)state;
     for (size_t kind = 0; kind < COUNT_OF(routes); kind++)
-        for (const struct step_event_rule *row = procedure_machines[kind]->rows; row->name != NULL;
-             row++)
-            if (row->roles != STEP_BIT(ROLE_TIMER) && label_of(routes[kind], row->name, "")[0] == 0)
+        for (const struct state_machine_event_rule *row = procedure_machines[kind]->event_rules;
+             row->name != NULL; row++)
+            if (row->allowed_roles != STEP_BIT(ROLE_TIMER) &&
+                label_of(routes[kind], row->name, "")[0] == 0)
                 fail_msg("%s:%s has no name", routes[kind], row->name);
 }
 

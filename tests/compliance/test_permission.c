@@ -1,5 +1,5 @@
 /* Rules of the permission table that its vectors (cli/test_calc_people.py) leave open. */
-#include "compliance/permission.h"
+#include "compliance/permission_table.h"
 
 #include <stdio.h>
 
@@ -10,29 +10,31 @@ static const char house[] = "示范银行云汀分行";
 
 static void a_successor_may_be_closed_in_turn(void **state)
 {
-    struct closed_units closed = {0};
+    struct closed_sub_branches closed = {0};
     (void)state;
-    assert_ok(closed_units_add(&closed, BYTES_LIT("甲"), BYTES_LIT("乙")));
-    assert_ok(closed_units_add(&closed, BYTES_LIT("乙"), BYTES_LIT("丙")));
-    assert_true(bytes_eq(unit_successor(&closed, BYTES_LIT("甲")), BYTES_LIT("丙")));
-    assert_err(closed_units_add(&closed, BYTES_LIT("丙"), BYTES_LIT("甲")), GZ_CONFLICT);
-    assert_err(closed_units_add(&closed, BYTES_LIT("甲"), BYTES_LIT("丁")), GZ_CONFLICT);
+    assert_ok(closed_sub_branches_add(&closed, BYTES_LIT("甲"), BYTES_LIT("乙")));
+    assert_ok(closed_sub_branches_add(&closed, BYTES_LIT("乙"), BYTES_LIT("丙")));
+    assert_true(bytes_eq(sub_branch_successor(&closed, BYTES_LIT("甲")), BYTES_LIT("丙")));
+    assert_err(closed_sub_branches_add(&closed, BYTES_LIT("丙"), BYTES_LIT("甲")), GZ_CONFLICT);
+    assert_err(closed_sub_branches_add(&closed, BYTES_LIT("甲"), BYTES_LIT("丁")), GZ_CONFLICT);
 }
 
 static void a_thing_may_name_its_own_house(void **state)
 {
-    struct permission_request p = {
-        .act = ACT_SUIT_READ, .role = ROLE_OFFICER, .unit = "云汀分行", .house = bytes_str(house)};
-    struct permission_target loan = {.house = BYTES_LIT("示范银行临海分行"),
-                                     .unit = BYTES_LIT("青棠支行")};
+    struct permission_request p = {.act = ACT_SUIT_READ,
+                                   .role = ROLE_OFFICER,
+                                   .unit = "云汀分行",
+                                   .head_branch = bytes_str(house)};
+    struct permission_target  loan = {.head_branch = BYTES_LIT("示范银行临海分行"),
+                                      .unit = BYTES_LIT("青棠支行")};
     (void)state;
-    assert_false(permit_has_in_scope(&p, &loan));
+    assert_false(permission_target_is_in_scope(&p, &loan));
     (void)snprintf(p.unit, sizeof p.unit, "临海分行");
-    assert_true(permit_has_in_scope(&p, &loan));
+    assert_true(permission_target_is_in_scope(&p, &loan));
     p.unit[0] = 0; /* which ends every name */
-    assert_false(permit_has_in_scope(&p, &loan));
+    assert_false(permission_target_is_in_scope(&p, &loan));
     loan.is_of_all_units = true;
-    assert_true(permit_has_in_scope(&p, &loan));
+    assert_true(permission_target_is_in_scope(&p, &loan));
 }
 
 static void no_account_has_the_role_of_a_program(void **state)

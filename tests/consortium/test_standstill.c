@@ -1,5 +1,5 @@
 /* The expected transcript: what is seen, and what becomes of it. */
-#include "consortium/engine_stall.h"
+#include "consortium/consensus_stall_detector.h"
 
 #include "check.h"
 
@@ -15,16 +15,16 @@ struct moment {
 
 static void play(const struct moment *list, size_t n, size_t members)
 {
-    struct engine_stall s = {0};
+    struct engine_stall_detector s = {0};
     for (size_t i = 0; i < n; i++) {
         const struct moment                  *m = &list[i];
         const struct engine_stall_observation v = {.now_ms = 1000 * S + m->at_s * S,
-                                                   .steps = m->steps,
-                                                   .is_at_work = m->is_at_work,
+                                                   .progress_count = m->steps,
+                                                   .is_executing = m->is_at_work,
                                                    .is_connected = m->is_connected,
-                                                   .ahead = m->ahead,
+                                                   .members_ahead = m->ahead,
                                                    .members = members};
-        if (engine_stall_should_restart(&s, &v) != m->ends || s.is_still != m->is_still)
+        if (engine_stall_should_restart(&s, &v) != m->ends || s.is_stalled != m->is_still)
             fail_msg("moment %zu, at %d s", i, m->at_s);
     }
 }
@@ -68,8 +68,8 @@ static void one_that_works_or_is_alone_does_not(void **state)
 
 static void in_vain_it_is_tried_once_an_hour(void **state)
 {
-    struct engine_stall             s = {0};
-    struct engine_stall_observation v = {.is_connected = true, .ahead = 3, .members = 4};
+    struct engine_stall_detector    s = {0};
+    struct engine_stall_observation v = {.is_connected = true, .members_ahead = 3, .members = 4};
     unsigned                        starts = 0;
     (void)state;
     for (v.now_ms = 0; v.now_ms < 24 * 3600 * S; v.now_ms += 5 * S)

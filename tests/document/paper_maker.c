@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "document/complaint_docx.h"
+#include "document/civil_complaint_docx.h"
 #include "document/court_document_pdf.h"
 #include "host/file.h"
 #include "paper_rows.h"
@@ -27,10 +27,10 @@ int main(int argc, char **argv)
     p.foot = argument(argc, argv, 4);
     if (fonts_open(getenv("GUZHENG_FONTS"), &fonts, &why) != GZ_OK) return 1;
     if (strstr(argv[1], ".docx") != NULL)
-        return complaint_docx(&p, &pdf) != GZ_OK ||
+        return complaint_write_docx(&p, &pdf) != GZ_OK ||
                file_replace(argv[1], buf_bytes(&pdf), 0644) != GZ_OK;
-    enum gz_err e = paper_render_pdf(fonts, &p, &pdf);
-    if (e == GZ_OK) e = paper_render_pdf(fonts, &p, &again);
+    enum gz_err e = court_document_render_pdf(fonts, &p, &pdf);
+    if (e == GZ_OK) e = court_document_render_pdf(fonts, &p, &again);
     if (e != GZ_OK) fprintf(stderr, "%s\n", err_name(e));
     assert(bytes_eq(buf_bytes(&pdf), buf_bytes(&again)));
     return e == GZ_OK && file_replace(argv[1], buf_bytes(&pdf), 0644) == GZ_OK ? 0 : 1;

@@ -1,7 +1,7 @@
 /* Rows of a paper from lines as court_document_to_plain_text writes them, for tests and
  * measurements. */
 #pragma once
-#include "litigation/court_document.h"
+#include "litigation/court_document_rows.h"
 
 enum { PAPER_FILE_MAX = 16 * 1024 * 1024 };
 

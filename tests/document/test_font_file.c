@@ -29,7 +29,7 @@ static void *measure_runes(void *ctx)
         const uint32_t       rune = FIRST_RUNE + i * 7919 % RUNES * RUNE_STEP;
         if (glyphs_find(fonts_glyphs(fonts), (enum typeface)(i % TYPEFACES), rune, &g) != GZ_OK)
             continue;
-        cairo_set_font_face(cr, glyphs_font(fonts_glyphs(fonts), g.font));
+        cairo_set_font_face(cr, glyphs_get_font_face(fonts_glyphs(fonts), g.font));
         cairo_glyph_extents(cr, &(cairo_glyph_t){.index = g.index}, 1, &extents);
         p->advances += g.advance;
         p->unmeasured += extents.x_advance <= 0;

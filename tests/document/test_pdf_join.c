@@ -1,12 +1,12 @@
 /* Papers are joined in their order and split by pages; pictures become pages; what is no paper is
  * refused. */
-#include "document/pdf_join.h"
+#include "document/pdf_join_and_split.h"
 
 #include <cairo.h>
 
 #include "check.h"
-#include "document/jpeg_head.h"
-#include "document/pdf_pages.h"
+#include "document/jpeg_header.h"
+#include "document/pdf_page_count.h"
 #include "document/pdf_surface.h"
 
 enum { PAGES = 5, NOISE = 300 };
@@ -70,10 +70,10 @@ static void pictures_are_shown_as_their_heads_say(void)
     static const char inverted[] = "[ 1 0 1 0 1 0 1 0 ]";
     for (size_t i = 0; i < COUNT_OF(rows); i++) {
         DEFER(buf_fini) struct buf pdf = {0};
-        struct jpeg_head           head;
-        assert_ok(jpeg_head_read(rows[i].jpeg, &head));
+        struct jpeg_header         head;
+        assert_ok(jpeg_header_read(rows[i].jpeg, &head));
         assert(head.width == 3 && head.height == 2 && head.orientation == rows[i].orientation);
-        assert_ok(pdf_of_picture(rows[i].jpeg, &pdf));
+        assert_ok(pdf_from_image(rows[i].jpeg, &pdf));
         assert((memmem(pdf.p, pdf.n, inverted, strlen(inverted)) != NULL) == rows[i].is_inverted);
     }
 }
@@ -113,7 +113,7 @@ int main(void)
     for (unsigned i = 0; i < PAGES; i++) {
         struct buf png = {0};
         draw_png(i + 1, &png);
-        assert_ok(pdf_of_picture(buf_bytes(&png), &pages[i]));
+        assert_ok(pdf_from_image(buf_bytes(&png), &pages[i]));
         list[i] = buf_bytes(&pages[i]);
         buf_fini(&png);
     }
@@ -130,10 +130,10 @@ int main(void)
 
     const struct bytes bad[] = {list[0], BYTES_LIT("%PDF-1.7 and nothing else")};
     assert(pdf_join(bad, COUNT_OF(bad), &none) == GZ_MALFORMED);
-    assert(pdf_of_picture(BYTES_LIT("GIF89a"), &none) == GZ_MALFORMED);
-    assert(pdf_of_picture(BYTES_LIT("\xff\xd8\xff\xe0"), &none) == GZ_MALFORMED);
+    assert(pdf_from_image(BYTES_LIT("GIF89a"), &none) == GZ_MALFORMED);
+    assert(pdf_from_image(BYTES_LIT("\xff\xd8\xff\xe0"), &none) == GZ_MALFORMED);
     /* A PNG that says to be 65,536 dots wide is not unpacked. */
-    assert(pdf_of_picture(BYTES_LIT("\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\x01\0\0\0\0\0\x01"), &none) ==
+    assert(pdf_from_image(BYTES_LIT("\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\x01\0\0\0\0\0\x01"), &none) ==
            GZ_LIMIT);
 
     pictures_are_shown_as_their_heads_say();

@@ -2,7 +2,7 @@
 #include "check.h"
 
 #include "base/text.h"
-#include "document/line_breaks.h"
+#include "document/chinese_line_break_rules.h"
 
 enum { RUNES_MAX = 128 };
 
@@ -17,7 +17,7 @@ static void expect(const char *marked)
         const uint32_t rune = text_next_rune(text, &at);
         if (rune != '|') runes[n++] = rune;
     }
-    line_breaks_forbid(runes, n, tied);
+    line_breaks_mark_forbidden(runes, n, tied);
     for (size_t i = 0, at = 0; i < n; i++) {
         if (i > 0 && !tied[i]) found[length++] = '|';
         while (marked[at] == '|') at++;

@@ -27,7 +27,7 @@ static void a_file_beyond_4_gib_is_found(void **state)
     for (const char *name = "ab"; *name != 0; name++) {
         const uint64_t at = w.offset;
         assert_int_equal(zip_writer_begin_file(&w, bytes_str(name), ZIP_FILE_MAX, &out), GZ_OK);
-        zip_writer_count_file_size(&w);
+        zip_writer_skip_data_for_dry_run(&w);
         write_at(fileno(file), at, &out);
     }
     const uint64_t at = w.offset;

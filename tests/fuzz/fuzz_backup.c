@@ -35,8 +35,8 @@ static enum gz_err unpack_backup(struct bytes plain, size_t piece_size,
     const struct scratch_path             kept = scratch_path("restored");
     seal_plaintext(BACKUP_KIND, "label", plain, piece_size, &file);
     DEFER(file_close) int fd = scratch_open("resealed", buf_bytes(&file));
-    REQUIRE_OK(
-        envelope_open(fd, BACKUP_KIND, &(struct envelope_decryption_key){.key = scratch.key}, &e));
+    REQUIRE_OK(envelope_open_for_decryption(
+        fd, BACKUP_KIND, &(struct envelope_decryption_key){.key = scratch.key}, &e));
     const enum gz_err result = backup_unpack(e, &label, folder.text, &never_stops, sums);
     require(result == GZ_OK || result == GZ_MISMATCH);
     REQUIRE_OK(folder_remove(kept.text));
@@ -86,14 +86,15 @@ static void write_and_restore(struct bytes input)
     const size_t                  n = pack_backup(input, fd, files, &written);
     REQUIRE_OK(open_plaintext(fd, BACKUP_KIND, &plain));
     REQUIRE_OK(unpack_backup(buf_bytes(&plain), 1 + position, &restored));
-    require(restored.files == n && hash_eq(restored.list, written.list));
+    require(restored.files == n &&
+            hash_eq(restored.checksum_list_hash, written.checksum_list_hash));
     for (size_t i = 0; i < n; i++) check_restored(&files[i]);
 
     /* The signature covers the files, but not the names of empty folders. */
     require(plain.n > 0);
     plain.p[position % plain.n] ^= 1;
     if (unpack_backup(buf_bytes(&plain), plain.n, &restored) != GZ_OK) return;
-    require(hash_eq(restored.list, written.list));
+    require(hash_eq(restored.checksum_list_hash, written.checksum_list_hash));
     for (size_t i = 0; i < n; i++) check_restored(&files[i]);
 }
 

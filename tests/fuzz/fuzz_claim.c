@@ -3,7 +3,7 @@
 #include "base/text.h"
 #include "core/json.h"
 #include "fuzz.h"
-#include "litigation/claim_json.h"
+#include "litigation/claim_result_json.h"
 #include "litigation/court_fee.h"
 
 enum { DOCUMENT_MAX = 1024 * 1024 }; /* of an answer that is read again whole */
@@ -12,7 +12,7 @@ static void check_refusals(const struct json_input_errors *r)
 {
     DEFER(buf_fini) struct buf out = {0};
     size_t                     n = 0;
-    for (const struct refusal *x = r->first; x != NULL; x = x->next, n++)
+    for (const struct json_input_error *x = r->first; x != NULL; x = x->next, n++)
         require(x->detail[0] != 0 && (x->pointer.n == 0 || x->pointer.p[0] == '/'));
     require(n == r->n && n > 0);
     require(json_input_errors_encode(r, &out) == GZ_OK && text_is_utf8(buf_bytes(&out)));
@@ -20,12 +20,13 @@ static void check_refusals(const struct json_input_errors *r)
 
 static void check_sum(const struct claim_result *r)
 {
-    struct claim_step step;
-    fen               sum = 0;
-    for (struct claim_step_iterator s = {.result = r}; claim_step_iterator_next(&s, &step);)
+    struct claim_table_row step;
+    fen                    sum = 0;
+    for (struct claim_table_row_iterator s = {.result = r}; claim_table_next_row(&s, &step);)
         sum += step.amount;
     require(sum == r->total && r->total >= 0);
-    require(r->limit_24.cut >= 0 && r->limit_24.supportable >= 0 && r->limit_24.by_average >= 0);
+    require(r->cap_24_percent.cut >= 0 && r->cap_24_percent.supportable >= 0 &&
+            r->cap_24_percent.by_average >= 0);
 }
 
 static void check_answer(const struct claim_result *r)
@@ -36,7 +37,7 @@ static void check_answer(const struct claim_result *r)
     struct bytes               raw;
     bool                       more = true;
     while (more && out.n < DOCUMENT_MAX)
-        require(claim_json_writer_next(&writer, &out, &more) == GZ_OK);
+        require(claim_json_write_next_chunk(&writer, &out, &more) == GZ_OK);
     if (more) return;
     require(buf_reserve(&memory, out.n + DOCUMENT_MAX) == GZ_OK);
     struct arena arena = {memory.p, 0, memory.cap};
@@ -58,9 +59,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         check_sum(&result);
         check_answer(&result);
     }
-    e = court_fee_from_json(question, &memory, &refusals, &fee);
+    e = court_fee_calculate_from_json(question, &memory, &refusals, &fee);
     require(e == GZ_OK || e == GZ_MALFORMED);
     if (e == GZ_MALFORMED) check_refusals(&refusals);
-    else require(fee.half > 0 && fee.half <= fee.full);
+    else require(fee.halved_fee > 0 && fee.halved_fee <= fee.full_fee);
     return 0;
 }

@@ -3,7 +3,7 @@
 #include "base/text.h"
 #include "fuzz.h"
 #include "litigation/deadline/deadline_json.h"
-#include "litigation/json_calculation.h"
+#include "litigation/json_calculation_runner.h"
 
 static int64_t day_of_end(struct date d)
 {
@@ -20,12 +20,15 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     const enum gz_err          e = deadline_calculate_json(text, &memory, &out);
     require((e == GZ_OK || e == GZ_MALFORMED) && text_is_utf8(buf_bytes(&out)));
     if (e != GZ_OK) return 0;
-    require(json_calculation_run(deadline_list_of_json, text, &memory, &refusals, &list) == GZ_OK);
+    require(json_calculation_run_in_arena(deadline_list_calculate_from_json, text, &memory,
+                                          &refusals, &list) == GZ_OK);
     for (const struct deadline_row *row = list.rows; row < list.rows + list.n; row++) {
-        require(date_is_real(row->from) && day_of_end(row->last) <= day_of_end(row->latest));
-        require(row == list.rows || day_of_end(row[-1].last) <= day_of_end(row->last));
-        require(row->state != DEADLINE_HELD || (row->suit.p != NULL && row->latest.year == 0));
-        require(row->level == DEADLINE_QUIET || row->who == DEADLINE_OF_BANK);
+        require(date_is_real(row->from) &&
+                day_of_end(row->safe_end) <= day_of_end(row->latest_end));
+        require(row == list.rows || day_of_end(row[-1].safe_end) <= day_of_end(row->safe_end));
+        require(row->state != DEADLINE_SUSPENDED_BY_SUIT ||
+                (row->suit.p != NULL && row->latest_end.year == 0));
+        require(row->level == DEADLINE_QUIET || row->owner == DEADLINE_OF_BANK);
     }
     return 0;
 }

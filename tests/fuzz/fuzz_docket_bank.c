@@ -1,14 +1,14 @@
 /* A status with its docket, as the bank receives it from a court, through the readers that need no
  * database. No docket may be refused, the deadline calculator must accept the events that come of
  * it, and every entry that stands must appear on the page. */
-#include "api/litigation/progress/progress_steps.h"
-#include "app/court_status.h"
-#include "app/docket.h"
-#include "app/litigation/filing/filing_update.h"
-#include "app/litigation/filing/resubmit_filings.h"
-#include "app/litigation/filing/party_deadlines.h"
-#include "app/litigation/deadline/deadline_rows.h"
-#include "app/litigation/history/docket_events.h"
+#include "api/litigation/progress/suit_progress_steps.h"
+#include "app/decoded_filing_status.h"
+#include "app/docket_decoding.h"
+#include "app/litigation/filing/update_filing_state.h"
+#include "app/litigation/filing/resubmit_lost_filings.h"
+#include "app/litigation/filing/defendant_deadlines.h"
+#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/history/docket_to_history_events.h"
 #include "fuzz.h"
 #include "held_fixture.h"
 #include "host/json_member.h"
@@ -30,17 +30,20 @@ static json_t *hold_suit(json_t *status)
                      "id_number", "2");
 }
 
-static void read_for_staff(const struct suit_on_file *held, const struct docket *docket)
+static void read_for_staff(const struct suit_as_filed *held, const struct docket *docket)
 {
     DEFER(loan_history_free) struct loan_history  *course = loan_history_new();
     DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
-    require(course != NULL && docket_events_add_one_suit(held, VIEWPOINT_OF_BANK, course) == GZ_OK);
-    require(deadline_rows_of(course, today, NULL, &rows) == GZ_OK);
+    require(course != NULL && docket_events_add_for_suit(held, VIEWPOINT_OF_BANK, course) == GZ_OK);
+    require(deadline_rows_calculate(course, today, NULL, &rows) == GZ_OK);
 
     const struct loan_deadlines loan = {.today = today, .history = course};
     DEFER(json_unref)
-    json_t     *stages = progress_steps_json(&(struct progress_source){
-            .offer = {.loan = &loan}, .reference = "S", .held = held, .docket = *docket});
+    json_t *stages =
+        suit_progress_steps_json(&(struct suit_progress_inputs){.action_context = {.loan = &loan},
+                                                                .reference = "S",
+                                                                .court_record = held,
+                                                                .docket = *docket});
     const char *stage;
     json_t     *steps;
     size_t      shown = 0;
@@ -48,20 +51,22 @@ static void read_for_staff(const struct suit_on_file *held, const struct docket 
     require(shown == json_array_size(json_object_get(held->status.stored, "docket")));
 }
 
-static void read_for_defendant(struct suit_on_file *held, const struct court_progress *course,
+static void read_for_defendant(struct suit_as_filed *held, const struct court_case_progress *course,
                                unsigned place)
 {
-    struct party_deadlines            days;
-    const struct person_party_numbers places = {UINT64_C(1) << place, DEFENDANTS};
-    struct case_status                all;
-    if (case_status_on(&(struct case_status_input){.course = course, .defendant = &places}, today,
-                       &all) != GZ_OK)
+    struct defendant_deadlines                 days;
+    const struct defendant_participant_numbers places = {UINT64_C(1) << place, DEFENDANTS};
+    struct case_status                         all;
+    if (case_status_compute_for_day(
+            &(struct case_status_input){.court_record = course, .defendant = &places}, today,
+            &all) != GZ_OK)
         return;
-    const struct party_status standing = all.party;
+    const struct defendant_case_status standing = all.party;
     require(date_is_real(standing.served_on) && date_is_real(standing.answer_by.date));
     require(date_to_days(standing.served_on) < date_to_days(standing.answer_by.date));
     require(standing.stage != PARTY_MAY_APPEAL || date_is_real(standing.appeal_by));
-    require(party_deadlines_of(held, places.his, &standing, today, &days) == GZ_OK);
+    require(defendant_deadlines_calculate(held, places.party_mask, &standing, today, &days) ==
+            GZ_OK);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
@@ -76,12 +81,12 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     court_status_fini(&told);
 
     require(docket_remove_cancelled(status) == GZ_OK);
-    DEFER(json_unref) json_t                    *json = hold_suit(status);
-    DEFER(suit_on_file_fini) struct suit_on_file held = {0};
+    DEFER(json_unref) json_t                      *json = hold_suit(status);
+    DEFER(suit_as_filed_fini) struct suit_as_filed held = {0};
     require(json != NULL && held_of_json(json, &held) == GZ_OK);
-    const struct court_progress course = held.status.course;
-    require(course.docket.n == course.docket.all_n);
-    const struct date hearing = court_progress_hearing_day(&course);
+    const struct court_case_progress course = held.status.progress;
+    require(course.docket.n == course.docket.stored_entries_n);
+    const struct date hearing = court_case_hearing_date(&course);
     require(hearing.year == 0 || date_is_real(hearing));
     read_for_staff(&held, &course.docket);
     for (unsigned i = 0; i < DEFENDANTS; i++)

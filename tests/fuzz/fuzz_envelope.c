@@ -1,7 +1,7 @@
 /* The envelope of a backup and its label. An input that begins with 'g' is read as a file. Any
  * other input is a kind of damage (1 byte), its position (2), a piece size (1) and a plaintext: the
  * sealed plaintext must come back unchanged, and the damaged file must be refused. */
-#include "app/operation/backup_label.h"
+#include "app/operation/backup_labels_and_file_names.h"
 #include "sealed_file.h"
 
 enum damage { CHANGE_BYTE, CUT_END, APPEND_BYTE, REMOVE_BYTE, DAMAGES };
@@ -12,9 +12,9 @@ static void check_label(const struct backup_label *label)
     char                text[BACKUP_LABEL_SIZE], name[BACKUP_NAME_SIZE] = "";
     backup_label_encode(label, text);
     REQUIRE_OK(backup_label_decode(text, &again));
-    require(backup_label_same_owner(label, &again));
+    require(backup_labels_have_same_owner(label, &again));
     require(again.generation == label->generation && again.made_ms == label->made_ms);
-    backup_name(label, name);
+    backup_file_name(label, name);
     require(strchr(name, '/') == NULL);
 }
 

@@ -16,6 +16,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     require(buf_add_byte(&text, '\n') == GZ_OK);
     require(buf_add(&text, note.lines) == GZ_OK);
     require(filing_receipt_decode(buf_bytes(&text), &note, &again, &why) == GZ_OK);
-    require(bytes_eq(r.reference, again.reference) && hash_eq(r.sm3, again.sm3));
+    require(bytes_eq(r.reference, again.reference) && hash_eq(r.filing_sm3, again.filing_sm3));
     return 0;
 }

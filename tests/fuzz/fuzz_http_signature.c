@@ -10,9 +10,9 @@ static const char vkey[] = "bank-example+e0f6a4a5+/2VkMjU1MTkvaHR0cC92MQD1dolSR9
                            "PFB5qczBBOU0orYJw==";
 enum { NOW = 1797816600 };
 
-static enum gz_err find_key(void *ctx, struct bytes keyid, struct http_key *out)
+static enum gz_err find_key(void *ctx, struct bytes keyid, struct http_signing_key *out)
 {
-    *out = (struct http_key){.first = {2026, 1, 1}, .last = {2026, 12, 31}};
+    *out = (struct http_signing_key){.valid_from = {2026, 1, 1}, .valid_until = {2026, 12, 31}};
     (void)ctx;
     require(keyid.n > 0);
     return key_decode(BYTES_LIT(vkey), &out->key);
@@ -40,9 +40,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (http_head_read(text, size, &head) == GZ_OK) {
         head.target = copy;
         const enum gz_err e = http_signature_check(&head, &j, &s);
-        require(e == (s.rule == HTTP_SIGNATURE_FITS ? GZ_OK : GZ_DENIED));
+        require(e == (s.failed_rule == HTTP_SIGNATURE_FITS ? GZ_OK : GZ_DENIED));
         require((e == GZ_OK) == is_taken && (e == GZ_OK) == (s.detail.n == 0));
-        require(http_signature_error_code(s.rule)[0] != 0 || e == GZ_OK);
+        require(http_signature_error_code(s.failed_rule)[0] != 0 || e == GZ_OK);
         /* The one text of the seeds that this key has signed. */
         require(e != GZ_OK || strcmp(head.target, "/v1/filings?after=3&limit=100") == 0);
     }

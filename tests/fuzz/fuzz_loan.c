@@ -4,18 +4,18 @@
 #include "base/text.h"
 #include "fuzz.h"
 #include "litigation/claim_input_json.h"
-#include "litigation/claim_json.h"
+#include "litigation/claim_result_json.h"
 #include "litigation/json_value_parsers.h"
-#include "litigation/loan/derived_events.h"
-#include "litigation/loan/loan_json.h"
-#include "litigation/json_calculation.h"
+#include "litigation/loan/loan_events_from_records.h"
+#include "litigation/loan/loan_calculation_json.h"
+#include "litigation/json_calculation_runner.h"
 
 static void check_claim(const struct loan_calc_result *a)
 {
     DEFER(buf_fini) struct buf question = {0}, memory = {0};
     struct json_input_errors   refusals;
     struct claim_result        result;
-    require((a->claim.notes_n > 0) <= (a->standing == LOAN_IN_DEFAULT));
+    require((a->claim.notes_n > 0) <= (a->default_status == LOAN_IN_DEFAULT));
     if (a->claim.notes_n == 0) return;
     require(claim_input_encode(&a->claim, &question) == GZ_OK);
     require(claim_calculate_from_json(buf_bytes(&question), &memory, &refusals, &result) == GZ_OK);
@@ -29,11 +29,12 @@ static void check_next_look(struct loan_calc_input q, const struct loan_calc_res
     DEFER(buf_fini) struct buf memory = {0};
     struct loan_calc_result    later;
     const char                *why = NULL;
-    if (a->standing != LOAN_IN_ORDER) return;
-    const bool is_never = a->look_again.year == 0;
-    require(is_never || date_to_days(a->look_again) > date_to_days(a->day));
-    q.day = date_of_days(is_never ? date_to_days(a->day) + 400 : date_to_days(a->look_again) - 1);
-    require(loan_calculate(&q, &memory, &later, &why) == GZ_OK && later.standing == LOAN_IN_ORDER);
+    if (a->default_status != LOAN_IN_ORDER) return;
+    const bool is_never = a->recheck_on.year == 0;
+    require(is_never || date_to_days(a->recheck_on) > date_to_days(a->day));
+    q.day = date_of_days(is_never ? date_to_days(a->day) + 400 : date_to_days(a->recheck_on) - 1);
+    require(loan_calculate(&q, &memory, &later, &why) == GZ_OK &&
+            later.default_status == LOAN_IN_ORDER);
 }
 
 static void check_course(const struct loan_calc_input *q)
@@ -42,8 +43,8 @@ static void check_course(const struct loan_calc_input *q)
     struct derived_events      course;
     require(derived_events_find(q, BYTES_LIT("HT"), &memory, &course) == GZ_OK);
     if (course.n == 0) return;
-    for (const struct derived_event *t = course.turns; t < course.turns + course.n; t++)
-        require(t->until == 0 || input_date_is_in_range(date_of_days(t->until)));
+    for (const struct derived_event *t = course.events; t < course.events + course.n; t++)
+        require(t->until == 0 || input_date_is_in_accepted_years(date_of_days(t->until)));
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
@@ -58,11 +59,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     const enum gz_err                      e = loan_calculate_json(text, &memory, &out);
     require((e == GZ_OK || e == GZ_MALFORMED) && text_is_utf8(buf_bytes(&out)));
     if (e != GZ_OK) return 0;
-    require(json_calculation_run(loan_input_decode, text, &memory.question, &refusals, &in) ==
+    require(json_calculation_run_in_arena(loan_input_decode, text, &memory.input, &refusals, &in) ==
             GZ_OK);
-    require(loan_calculate(&in.question, &memory.answer, &answer, &why) == GZ_OK);
+    require(loan_calculate(&in.input, &memory.result, &answer, &why) == GZ_OK);
     check_claim(&answer);
-    check_course(&in.question);
-    check_next_look(in.question, &answer);
+    check_course(&in.input);
+    check_next_look(in.input, &answer);
     return 0;
 }

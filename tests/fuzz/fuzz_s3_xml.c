@@ -1,7 +1,7 @@
 /* What an object store answers: a code that may be logged, and pages that lead on or end. */
 #include "base/text.h"
 #include "fuzz.h"
-#include "vault/s3_xml.h"
+#include "vault/s3_xml_parser.h"
 
 static enum gz_err check_key(void *ctx, const char *key, struct time written)
 {

@@ -2,9 +2,9 @@
  * which no character can steer or break a line. */
 #include "base/text.h"
 #include "fuzz.h"
-#include "litigation/document_from_template.h"
-#include "litigation/suit_check.h"
-#include "litigation/suit_read.h"
+#include "litigation/court_document_generator.h"
+#include "litigation/suit_check_rules.h"
+#include "litigation/suit_json_reader.h"
 
 static void check_text(struct bytes text)
 {
@@ -19,20 +19,20 @@ static void check_paper(const struct paper *p)
     for (size_t r = 0; r < p->rows_n; r++) {
         require(p->rows[r].cells_n > 1 && p->rows[r].cells_n <= PAPER_CELLS_MAX);
         for (size_t c = 0; c < p->rows[r].cells_n; c++) check_text(p->rows[r].cells[c]);
-        require(text_is_utf8(p->rows[r].sources));
+        require(text_is_utf8(p->rows[r].source_json_pointers));
     }
 }
 
 /* All papers and rules as one text; false: something is too large. */
 static bool make_all(struct bytes json, struct arena *arena, struct buf *out)
 {
-    struct suit_defects defects = {.arena = arena};
-    struct suit_facts   suit;
-    if (suit_read(json, &defects, &suit) != GZ_OK) return false;
+    struct suit_document_problems defects = {.arena = arena};
+    struct suit_facts             suit;
+    if (suit_read_from_json(json, &defects, &suit) != GZ_OK) return false;
     const bool is_whole = defects.n == 0;
-    if (suit_check(&suit, &defects) != GZ_OK) return false;
-    require(suit_defects_format_as_lines(&defects, out) == GZ_OK);
-    check_text(buf_bytes(out).n == 0 ? (struct bytes){0} : defects.first->says);
+    if (suit_check_all_rules(&suit, &defects) != GZ_OK) return false;
+    require(suit_problems_format_as_lines(&defects, out) == GZ_OK);
+    check_text(buf_bytes(out).n == 0 ? (struct bytes){0} : defects.first->message);
     for (int kind = PAPER_COMPLAINT; is_whole && kind <= PAPER_LETTER; kind++) {
         struct template_error    fault = {0};
         struct document_template form;

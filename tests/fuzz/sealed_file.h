@@ -9,7 +9,7 @@
 #include "fuzz.h"
 #include "host/file.h"
 #include "host/signer.h"
-#include "vault/envelope.h"
+#include "vault/encrypted_envelope.h"
 
 #define REQUIRE_OK(call) require((call) == GZ_OK)
 
@@ -103,11 +103,11 @@ static inline void seal_plaintext(const char *kind, const char *label, struct by
                                   size_t piece_size, struct buf *file)
 {
     DEFER(envelope_free) struct envelope *e = NULL;
-    REQUIRE_OK(envelope_new(&scratch.readers, kind, label, &e, file));
+    REQUIRE_OK(envelope_begin_encryption(&scratch.readers, kind, label, &e, file));
     do {
         const struct bytes piece = input_take(&plain, piece_size);
-        REQUIRE_OK(
-            envelope_encrypt_piece(e, piece, plain.n == 0 ? ENVELOPE_LAST : ENVELOPE_MORE, file));
+        REQUIRE_OK(envelope_encrypt_piece(e, piece,
+                                          plain.n == 0 ? ENVELOPE_LAST : ENVELOPE_NOT_LAST, file));
     } while (plain.n > 0);
 }
 
@@ -116,8 +116,9 @@ static inline enum gz_err open_plaintext(int fd, const char *kind, struct buf *p
 {
     DEFER(envelope_free) struct envelope *e = NULL;
     struct bytes                          piece;
-    TRY(envelope_open(fd, kind, &(struct envelope_decryption_key){.key = scratch.key}, &e));
-    while (!envelope_has_ended(e)) {
+    TRY(envelope_open_for_decryption(fd, kind,
+                                     &(struct envelope_decryption_key){.key = scratch.key}, &e));
+    while (!envelope_has_reached_last_piece(e)) {
         TRY(envelope_read_next_piece(e, &piece));
         REQUIRE_OK(buf_add(plain, piece));
     }

@@ -5,8 +5,8 @@
 #include <errno.h>
 
 #include "folder_fixture.h"
-#include "host/alarm_file.h"
-#include "host/metric.h"
+#include "host/alarm_persistence.h"
+#include "host/metric_registry.h"
 
 /* Its level is ALARM_NONE where it does not stand. */
 static struct alarm find_standing(enum alarm_code code, const char *subject)
@@ -22,24 +22,24 @@ static struct alarm find_standing(enum alarm_code code, const char *subject)
 static bool metrics_have(const char *line)
 {
     DEFER(buf_fini) struct buf text = {0};
-    assert_ok(metric_write_all(&text));
+    assert_ok(metric_write_all_prometheus(&text));
     return contains(buf_bytes(&text), bytes_str(line));
 }
 
 static void each_subject_has_its_own_cause(void **state)
 {
     (void)state;
-    alarm_set_only_for_subjects(ALARM_COURT_AWAY, (const char *const[]){"court.a", "court.b"}, 2);
-    alarm_set_only_for_subjects(ALARM_COURT_AWAY, (const char *const[]){"court.b"}, 1);
+    alarm_replace_active_subjects(ALARM_COURT_AWAY, (const char *const[]){"court.a", "court.b"}, 2);
+    alarm_replace_active_subjects(ALARM_COURT_AWAY, (const char *const[]){"court.b"}, 1);
     alarm_pulse(ALARM_COSIGN_LATE, "a \"b\"\n", "test", "refused");
-    alarm_end_quiet_alarms(ALARM_QUIET_MS);
+    alarm_end_those_with_cause_gone(ALARM_QUIET_MS);
     assert_true(metrics_have(
         "guzheng_alarm{code=\"court_away\",level=\"orange\",subject=\"court.a\"} 1\n"));
     assert_true(metrics_have("subject=\"a__b__\"} 1\n"));
-    alarm_end_quiet_alarms(0);
+    alarm_end_those_with_cause_gone(0);
     assert_false(metrics_have("court.a") || metrics_have("cosign_late"));
     assert_int_equal(find_standing(ALARM_COURT_AWAY, "court.b").cause, ALARM_ORANGE);
-    assert_int_equal(alarm_counts_of(ALARM_COURT_AWAY).ended, 1);
+    assert_int_equal(alarm_get_transition_counts(ALARM_COURT_AWAY).ended, 1);
 }
 
 static void too_many_subjects_share_one(void **state)
@@ -50,9 +50,10 @@ static void too_many_subjects_share_one(void **state)
         (void)snprintf(subject, sizeof subject, "file-%d", i);
         alarm_raise(ALARM_INTAKE_FAILS, subject, "test", "failed");
     }
-    assert_int_equal(alarm_counts_of(ALARM_INTAKE_FAILS).begun, ALARM_SUBJECTS_MAX + 1);
+    assert_int_equal(alarm_get_transition_counts(ALARM_INTAKE_FAILS).raised,
+                     ALARM_SUBJECTS_MAX + 1);
     alarm_clear(ALARM_INTAKE_FAILS, NULL);
-    alarm_end_quiet_alarms(0);
+    alarm_end_those_with_cause_gone(0);
     assert_false(metrics_have("intake_fails"));
 }
 
@@ -61,13 +62,13 @@ static void a_neighbours_alarm_ends_when_it_ends_there(void **state)
     (void)state;
     struct alarm theirs = {
         .code = ALARM_KEY_MISUSED, .subject = "node", .level = ALARM_RED, .cause = ALARM_RED};
-    alarm_import_from_peer(&(struct alarm_list){1, &theirs});
+    alarm_import_from_node_process(&(struct alarm_list){1, &theirs});
     alarm_clear(ALARM_KEY_MISUSED, NULL);
     assert_ok(alarm_mark_acknowledged(ALARM_KEY_MISUSED, "node", "周宁"));
-    alarm_end_quiet_alarms(0);
+    alarm_end_those_with_cause_gone(0);
     assert_int_equal(find_standing(ALARM_KEY_MISUSED, "node").cause, ALARM_RED);
-    alarm_import_from_peer(&(struct alarm_list){0, &theirs});
-    alarm_end_quiet_alarms(0);
+    alarm_import_from_node_process(&(struct alarm_list){0, &theirs});
+    alarm_end_those_with_cause_gone(0);
     assert_false(metrics_have("key_misused"));
 }
 
@@ -85,35 +86,35 @@ static void a_metric_over_its_threshold_is_an_alarm(void **state)
     assert_true(metrics_have("_bucket{side=\"bank\",route=\"GET /b\",le=\"1.000\"} 0\n"));
     assert_true(metrics_have("_sum{side=\"bank\",route=\"GET /b\"} 75.000\n"));
     metric_unset(METRIC_EXPIRES, "licence");
-    alarm_end_quiet_alarms(0);
+    alarm_end_those_with_cause_gone(0);
     assert_false(metrics_have("expir"));
 }
 
 static void a_note_that_is_not_kept_ends_nothing(void **state)
 {
     (void)state;
-    struct alarm_note note = {ALARM_FILING_WRONG, NULL, "周宁", "登录密码：Abc12345"};
-    assert_ok(alarm_file_open(folder));
+    struct alarm_operator_note note = {ALARM_FILING_WRONG, NULL, "周宁", "登录密码：Abc12345"};
+    assert_ok(alarm_persistence_start(folder));
     assert_false(exists(in_folder("alarms.json")));
     file_fault_set(FILE_FAULT_WRITE, 0, ENOSPC);
     alarm_raise(ALARM_FILING_WRONG, "", "test", "refused");
-    assert_int_equal(alarm_note(&note), GZ_MALFORMED);
+    assert_int_equal(alarm_acknowledge_with_note(&note), GZ_MALFORMED);
     note.text = "已向法院核实";
-    assert_int_equal(alarm_note(&note), GZ_IO);
+    assert_int_equal(alarm_acknowledge_with_note(&note), GZ_IO);
     file_fault_set(FILE_FAULT_NONE, 0, 0);
-    alarm_file_retry_save();
+    alarm_persistence_retry_save();
     assert_true(file_contains(in_folder("alarms.json"), BYTES_LIT("filing_wrong")));
-    assert_ok(alarm_note(&note));
+    assert_ok(alarm_acknowledge_with_note(&note));
     assert_false(file_contains(in_folder("alarms.json"), BYTES_LIT("filing_wrong")));
     assert_true(file_contains(in_folder("alarm-notes.jsonl"), bytes_str(note.text)));
-    assert_int_equal(alarm_note(&note), GZ_MISSING);
+    assert_int_equal(alarm_acknowledge_with_note(&note), GZ_MISSING);
 }
 
 static void a_damaged_file_is_itself_an_alarm(void **state)
 {
     (void)state;
     assert_ok(file_create(in_folder("alarms.json"), BYTES_LIT("[{\"code\":"), 0600));
-    assert_ok(alarm_file_open(folder));
+    assert_ok(alarm_persistence_start(folder));
     assert_int_equal(find_standing(ALARM_EVIDENCE_NOT_KEPT, "alarms.json").level, ALARM_RED);
 }
 

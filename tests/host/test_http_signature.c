@@ -115,14 +115,14 @@ static const struct example *const examples[] = {&with_body, &without_body, &cal
 /* --- the side that checks --------------------------------------------------------------------- */
 
 static struct known {
-    struct http_key keys[3];
-    char            nonces[NONCES_MAX][HTTP_KEYID_MAX + HTTP_NONCE_MAX + 2];
-    size_t          nonces_n;
-    int64_t         until_s;
-    enum gz_err     fails; /* what the database says */
+    struct http_signing_key keys[3];
+    char                    nonces[NONCES_MAX][HTTP_KEYID_MAX + HTTP_NONCE_MAX + 2];
+    size_t                  nonces_n;
+    int64_t                 until_s;
+    enum gz_err             fails; /* what the database says */
 } known;
 
-static enum gz_err find_key(void *ctx, struct bytes keyid, struct http_key *out)
+static enum gz_err find_key(void *ctx, struct bytes keyid, struct http_signing_key *out)
 {
     const struct known *k = ctx;
     char                id[2 * KEY_ID_SIZE + 1], text[HTTP_KEYID_MAX + 1];
@@ -156,7 +156,8 @@ static int begin(void **state)
     (void)state;
     known = (struct known){0};
     for (size_t i = 0; i < COUNT_OF(examples); i++) {
-        known.keys[i] = (struct http_key){.first = {2026, 1, 1}, .last = {9999, 12, 31}};
+        known.keys[i] =
+            (struct http_signing_key){.valid_from = {2026, 1, 1}, .valid_until = {9999, 12, 31}};
         assert_ok(key_decode(bytes_str(examples[i]->key->vkey), &known.keys[i].key));
     }
     return 0;
@@ -172,8 +173,8 @@ static int end(void **state)
 }
 
 /* What a court with this base says at now_s to the request; the body's rule too. */
-static enum http_signature_rule judge(const char *base, const char *request, struct bytes body,
-                                      int64_t now_s)
+static enum http_signature_check_rule judge(const char *base, const char *request,
+                                            struct bytes body, int64_t now_s)
 {
     static char                          text[TEXT_MAX], target[TEXT_MAX];
     const struct http_signature_verifier j = {base,       now_s, &known, find_key,
@@ -187,12 +188,12 @@ static enum http_signature_rule judge(const char *base, const char *request, str
     http_signature_fini(&result);
     enum gz_err e = http_signature_check(&head, &j, &result);
     if (e == GZ_OK) e = http_signature_check_body(&result, hash_of(result.key.suite, body));
-    assert_int_equal(e, result.rule == HTTP_SIGNATURE_FITS ? GZ_OK : GZ_DENIED);
-    assert_int_equal(result.detail.n > 0, result.rule != HTTP_SIGNATURE_FITS);
-    return result.rule;
+    assert_int_equal(e, result.failed_rule == HTTP_SIGNATURE_FITS ? GZ_OK : GZ_DENIED);
+    assert_int_equal(result.detail.n > 0, result.failed_rule != HTTP_SIGNATURE_FITS);
+    return result.failed_rule;
 }
 
-static enum http_signature_rule judge_example(const struct example *x)
+static enum http_signature_check_rule judge_example(const struct example *x)
 {
     return judge(x->base, x->request, bytes_str(x->body), CREATED);
 }
@@ -230,8 +231,8 @@ static void each_defect_has_its_name(void **state)
 {
     static const char first[] = "\"@method\" \"@target-uri\" \"content-digest\"";
     static const struct {
-        const char              *from, *to;
-        enum http_signature_rule rule;
+        const char                    *from, *to;
+        enum http_signature_check_rule rule;
     } cases[] = {
         {"Signature-Input: ", "X: ", HTTP_SIGNATURE_MISSING},
         {"Signature: ", "X: ", HTTP_SIGNATURE_MISSING},
@@ -288,7 +289,7 @@ static void each_defect_has_its_name(void **state)
     (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         const char *request = changed(with_body.request, cases[i].from, cases[i].to);
-        const enum http_signature_rule rule =
+        const enum http_signature_check_rule rule =
             judge(with_body.base, request, bytes_str(with_body.body), CREATED);
         if (rule != cases[i].rule)
             fail_msg("%s → %s: %s", cases[i].from, cases[i].to, http_signature_error_code(rule));
@@ -353,17 +354,17 @@ static void who_signs_wrongly_sees_the_base(void **state)
 
 static void a_key_has_its_days(void **state)
 {
-    struct http_key *k = &known.keys[0]; /* CREATED is 2026-12-21 in Beijing */
+    struct http_signing_key *k = &known.keys[0]; /* CREATED is 2026-12-21 in Beijing */
     (void)state;
-    k->first = (struct date){2026, 12, 22};
+    k->valid_from = (struct date){2026, 12, 22};
     assert_int_equal(judge_example(&with_body), HTTP_SIGNATURE_KEY);
-    assert_string_equal(http_signature_block_reason(&result), "key_not_yet_valid");
-    k->first = k->last = (struct date){2026, 12, 21};
+    assert_string_equal(http_signature_key_block_reason(&result), "key_not_yet_valid");
+    k->valid_from = k->valid_until = (struct date){2026, 12, 21};
     assert_int_equal(judge_example(&with_body), HTTP_SIGNATURE_FITS);
-    k->last = (struct date){2026, 12, 20};
+    k->valid_until = (struct date){2026, 12, 20};
     assert_int_equal(judge_example(&with_body), HTTP_SIGNATURE_KEY);
-    assert_string_equal(http_signature_block_reason(&result), "key_expired");
-    k->last = (struct date){9999, 12, 31};
+    assert_string_equal(http_signature_key_block_reason(&result), "key_expired");
+    k->valid_until = (struct date){9999, 12, 31};
     k->key.purpose = KEY_SUBMISSION;
     assert_int_equal(judge_example(&with_body), HTTP_SIGNATURE_KEY);
 }
@@ -380,7 +381,7 @@ static void a_broken_store_is_no_refusal(void **state)
     assert_ok(http_head_read(text, sizeof text - 1, &head));
     head.target = "/";
     assert_err(http_signature_check(&head, &j, &result), GZ_IO);
-    assert_int_equal(result.rule, HTTP_SIGNATURE_FITS);
+    assert_int_equal(result.failed_rule, HTTP_SIGNATURE_FITS);
 }
 
 /* --- the side that signs ---------------------------------------------------------------------- */
@@ -534,7 +535,7 @@ static enum gz_err answer_refusal(const struct http_signature_result *s, struct 
 {
     reply->status = 401;
     reply->content_type = "text/plain";
-    return buf_add_str(&reply->body, http_signature_error_code(s->rule));
+    return buf_add_str(&reply->body, http_signature_error_code(s->failed_rule));
 }
 
 static enum gz_err open_body(void *ctx, const struct http_request *r, struct http_reply *reply,

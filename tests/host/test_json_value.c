@@ -1,5 +1,6 @@
-/* The conversions of json_value.h, and the objects that json_object_of.h builds from them. */
-#include "host/json_object_of.h"
+/* The conversions of json_type_conversions.h, and the objects that json_object_builder.h builds
+ * from them. */
+#include "host/json_object_builder.h"
 #include "host/json_ref.h"
 
 #include "check.h"

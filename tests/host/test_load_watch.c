@@ -1,5 +1,5 @@
 /* Memory and processor alarms, from an invented /proc and cgroup tree and an invented clock. */
-#include "host/load_monitor.h"
+#include "host/machine_load_monitor.h"
 
 #include "folder_fixture.h"
 #include "host/alarm.h"
@@ -66,14 +66,14 @@ static void an_import_raises_nothing_and_a_lasting_load_does(void **state)
     pass_minutes(90, 100);
     assert_true(metrics_have("cpu_used_ratio 1.000000\n"));
     pass_minutes(5, 10);
-    assert_int_equal(alarm_counts_of(ALARM_CPU_BUSY).begun, 0);
+    assert_int_equal(alarm_get_transition_counts(ALARM_CPU_BUSY).raised, 0);
     pass_minutes(20, 85); /* The dip did not restart the wait. */
     assert_int_equal(alarm_cause_of(ALARM_CPU_BUSY), ALARM_YELLOW);
     pass_minutes(115, 99);
     assert_int_equal(alarm_cause_of(ALARM_CPU_BUSY), ALARM_ORANGE);
     take_step(30);
-    alarm_end_quiet_alarms(0);
-    assert_int_equal(alarm_counts_of(ALARM_CPU_BUSY).ended, 1);
+    alarm_end_those_with_cause_gone(0);
+    assert_int_equal(alarm_get_transition_counts(ALARM_CPU_BUSY).ended, 1);
 }
 
 static void low_memory_must_last_and_ends_by_itself(void **state)

@@ -1,5 +1,5 @@
 /* One table names a command's options and says where their values go. */
-#include "host/options.h"
+#include "host/command_line_options.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -15,7 +15,7 @@ struct given {
 
 static bool add_length(const struct command_option *option, const char *value)
 {
-    *(size_t *)option->into += strlen(value);
+    *(size_t *)option->parse_target += strlen(value);
     return value[0] != 0;
 }
 
@@ -28,14 +28,15 @@ static struct given read_line(bool (*parse)(int, char **, const struct command_o
     struct given g = {0};
     (void)snprintf(words, sizeof words, "command %s", line);
     for (char *rest = words; rest != NULL;) argv[argc++] = strsep(&rest, " ");
-    const struct command_option options[] = {{"config", .text = &g.config},
-                                             {"court", .flag = &g.is_court},
-                                             {"output", .text = &g.output, .letter = 'o'},
-                                             {"days", .number = &g.days, .max = 30},
-                                             {"set", .take = add_length, .into = &g.set_length},
-                                             {"late", .flag = &g.is_late, .is_refused = true},
-                                             {"help", .flag = &g.is_help, .is_final = true},
-                                             {0}};
+    const struct command_option options[] = {
+        {"config", .text = &g.config},
+        {"court", .flag = &g.is_court},
+        {"output", .text = &g.output, .short_name = 'o'},
+        {"days", .number = &g.days, .max = 30},
+        {"set", .parse_value = add_length, .parse_target = &g.set_length},
+        {"late", .flag = &g.is_late, .is_refused = true},
+        {"help", .flag = &g.is_help, .stops_parsing = true},
+        {0}};
     optind = opterr = 0;
     g.is_good = parse(argc, argv, options);
     return g;
@@ -68,7 +69,7 @@ static void reading_ends_where_the_command_wants(void **state)
     (void)state;
     assert_true(read_line(options_parse, "--help --other").is_good);
     assert_false(read_line(options_parse, "--other --help").is_help);
-    const struct given g = read_line(options_parse_all, "--other --help --court");
+    const struct given g = read_line(options_parse_despite_errors, "--other --help --court");
     assert_true(!g.is_good && g.is_help && !g.is_court);
 }
 

@@ -76,9 +76,9 @@ static void a_slow_piece_holds_up_no_other_work(void **state)
 static void one_piece_needs_no_thread(void **state)
 {
     (void)state;
-    assert_int_equal(parallel_work_thread_count(0), 1);
-    assert_int_equal(parallel_work_thread_count(1), 1);
-    assert_in_range(parallel_work_thread_count(PIECES), 1, PARALLEL_THREADS_MAX);
+    assert_int_equal(parallel_work_choose_thread_count(0), 1);
+    assert_int_equal(parallel_work_choose_thread_count(1), 1);
+    assert_in_range(parallel_work_choose_thread_count(PIECES), 1, PARALLEL_THREADS_MAX);
 }
 
 int main(void)

@@ -1,6 +1,6 @@
 /* Rows for whoever mends them: as they stand in the file, found by their line, and written so that
  * a spreadsheet runs none of their cells. */
-#include "intake/file_rows.h"
+#include "intake/raw_batch_rows.h"
 
 #include "check.h"
 
@@ -16,7 +16,7 @@ static struct mapping mapping_of(enum row_format format, const char *delimiter)
                             .ignored = ignored};
 }
 
-static void expect_rows(const struct file_row *row, size_t n, const char *last)
+static void expect_rows(const struct raw_batch_row *row, size_t n, const char *last)
 {
     assert_int_equal(row->n, n);
     if (n > 0) assert_true(bytes_eq(row->cells[n - 1], bytes_str(last)));
@@ -26,19 +26,19 @@ static void rows_are_found_by_their_line(void **state)
 {
     const struct mapping m = mapping_of(ROWS_CSV, ",");
     const struct bytes   content = BYTES_LIT("event,note\r\nE1,a\r\nE2,\"b\nc\"\r\nE3,d\r\nE4,\"e");
-    struct file_rows    *r = NULL;
-    const struct file_row *row;
+    struct raw_batch_row_reader *r = NULL;
+    const struct raw_batch_row  *row;
     (void)state;
-    assert_ok(file_rows_open(&m, content, &r, &row));
+    assert_ok(raw_batch_rows_open(&m, content, &r, &row));
     expect_rows(row, 2, "note");
-    assert_ok(file_rows_find_by_line(r, 3, &row));
+    assert_ok(raw_batch_rows_find_by_line(r, 3, &row));
     expect_rows(row, 2, "b\nc");
-    assert_ok(file_rows_find_by_line(r, 5, &row)); /* behind a row of two lines */
+    assert_ok(raw_batch_rows_find_by_line(r, 5, &row)); /* behind a row of two lines */
     expect_rows(row, 2, "d");
-    assert_ok(file_rows_find_by_line(r, 6, &row));
+    assert_ok(raw_batch_rows_find_by_line(r, 6, &row));
     expect_rows(row, 0, ""); /* its quote does not close */
-    assert_int_equal(file_rows_find_by_line(r, 7, &row), GZ_MISSING);
-    file_rows_close(&r);
+    assert_int_equal(raw_batch_rows_find_by_line(r, 7, &row), GZ_MISSING);
+    raw_batch_rows_close(&r);
 }
 
 /* Excel leaves the last delimiters out. In a last row that was perhaps cut off they may be missing,
@@ -47,19 +47,19 @@ static void rows_of_a_spreadsheet_are_as_wide_as_its_head(void **state)
 {
     (void)state;
     for (int saved = 0; saved < 2; saved++) {
-        struct mapping         m = mapping_of(ROWS_CSV, ",");
-        const struct bytes     content = BYTES_LIT("event,a,note\nE1,a\n1,2,3,4\nE2,b");
-        struct file_rows      *r = NULL;
-        const struct file_row *row;
+        struct mapping               m = mapping_of(ROWS_CSV, ",");
+        const struct bytes           content = BYTES_LIT("event,a,note\nE1,a\n1,2,3,4\nE2,b");
+        struct raw_batch_row_reader *r = NULL;
+        const struct raw_batch_row  *row;
         m.spreadsheet = saved == 1;
-        assert_ok(file_rows_open(&m, content, &r, &row));
-        assert_ok(file_rows_find_by_line(r, 2, &row));
+        assert_ok(raw_batch_rows_open(&m, content, &r, &row));
+        assert_ok(raw_batch_rows_find_by_line(r, 2, &row));
         expect_rows(row, m.spreadsheet ? 3 : 2, m.spreadsheet ? "" : "a");
-        assert_ok(file_rows_find_by_line(r, 3, &row));
+        assert_ok(raw_batch_rows_find_by_line(r, 3, &row));
         expect_rows(row, 4, "4");
-        assert_ok(file_rows_find_by_line(r, 4, &row));
+        assert_ok(raw_batch_rows_find_by_line(r, 4, &row));
         expect_rows(row, 2, "b");
-        file_rows_close(&r);
+        raw_batch_rows_close(&r);
     }
 }
 

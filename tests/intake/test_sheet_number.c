@@ -1,14 +1,15 @@
 /* Numbers of workbooks as people see them: exact, without a trace of binary fractions. */
-#include "intake/sheet_number.h"
+#include "intake/sheet_number_formatting.h"
 
 #include "check.h"
 #include "intake/sheet_cell.h"
 
-static void expect(const char *value, struct sheet_number_format f, enum sheet_epoch epoch,
-                   const char *want)
+static void expect(const char *value, struct sheet_number_format f,
+                   enum spreadsheet_date_epoch epoch, const char *want)
 {
     char               out[SHEET_NUMBER_SIZE];
-    const struct bytes got = sheet_number_text(bytes_str(value), &f, epoch, SHEET_AS_VALUE, out);
+    const struct bytes got =
+        sheet_number_format_as_text(bytes_str(value), &f, epoch, SHEET_AS_VALUE, out);
     if (!bytes_eq(got, bytes_str(want)))
         fail_msg("%s: %.*s instead of %s", value, (int)got.n, (const char *)got.p, want);
 }
@@ -54,7 +55,7 @@ static void numbers_as_shown(void **state)
         {"@", "12", "12"},
     };
     for (size_t i = 0; i < COUNT_OF(all); i++)
-        expect(all[i][1], sheet_format_read(bytes_str(all[i][0])), SHEET_SINCE_1900, all[i][2]);
+        expect(all[i][1], sheet_format_parse(bytes_str(all[i][0])), SHEET_SINCE_1900, all[i][2]);
 }
 
 /* As the same text in a CSV: the field refuses it, or has it as people see it. */
@@ -104,7 +105,7 @@ static void units_stay_with_the_number(void **state)
         {"\"是\";;\"否\"", "0", SHEET_UNTOLD},
     };
     for (size_t i = 0; i < COUNT_OF(all); i++)
-        expect(all[i][1], sheet_format_read(bytes_str(all[i][0])), SHEET_SINCE_1900, all[i][2]);
+        expect(all[i][1], sheet_format_parse(bytes_str(all[i][0])), SHEET_SINCE_1900, all[i][2]);
 }
 
 static void days_and_times(void **state)
@@ -135,22 +136,23 @@ static void days_and_times(void **state)
         {"yyyy/m/d", "-1", "####"},
     };
     for (size_t i = 0; i < COUNT_OF(all); i++)
-        expect(all[i][1], sheet_format_read(bytes_str(all[i][0])), SHEET_SINCE_1900, all[i][2]);
-    expect("44624.395833333336", sheet_format_built_in(22), SHEET_SINCE_1904,
+        expect(all[i][1], sheet_format_parse(bytes_str(all[i][0])), SHEET_SINCE_1900, all[i][2]);
+    expect("44624.395833333336", sheet_format_of_built_in_id(22), SHEET_SINCE_1904,
            "2026-03-05 09:30:00");
-    expect("0", sheet_format_built_in(14), SHEET_SINCE_1904, "1904-01-01");
-    expect("46086", sheet_format_built_in(31), SHEET_SINCE_1900, "2026-03-05");
-    expect("46086", sheet_format_built_in(57), SHEET_SINCE_1900, "2026年3月");
-    expect("46086", sheet_format_built_in(0), SHEET_SINCE_1900, "46086");
-    expect("0.05", sheet_format_built_in(10), SHEET_SINCE_1900, "5%");
+    expect("0", sheet_format_of_built_in_id(14), SHEET_SINCE_1904, "1904-01-01");
+    expect("46086", sheet_format_of_built_in_id(31), SHEET_SINCE_1900, "2026-03-05");
+    expect("46086", sheet_format_of_built_in_id(57), SHEET_SINCE_1900, "2026年3月");
+    expect("46086", sheet_format_of_built_in_id(0), SHEET_SINCE_1900, "46086");
+    expect("0.05", sheet_format_of_built_in_id(10), SHEET_SINCE_1900, "5%");
 }
 
 static void expect_shown(const char *value, const char *code, enum sheet_number_conversion as,
                          const char *want)
 {
     char                             out[SHEET_NUMBER_SIZE];
-    const struct sheet_number_format f = sheet_format_read(bytes_str(code));
-    const struct bytes got = sheet_number_text(bytes_str(value), &f, SHEET_SINCE_1900, as, out);
+    const struct sheet_number_format f = sheet_format_parse(bytes_str(code));
+    const struct bytes               got =
+        sheet_number_format_as_text(bytes_str(value), &f, SHEET_SINCE_1900, as, out);
     if (!bytes_eq(got, bytes_str(want)))
         fail_msg("%s as %s: %.*s instead of %s", value, code, (int)got.n, (const char *)got.p,
                  want);
@@ -175,8 +177,8 @@ static void what_people_see(void **state)
     expect_shown("6.1", "0.000", SHEET_AS_TEXT, "6.100");
     expect_shown("2026.1", "General", SHEET_AS_TEXT, "2026.1");
     expect_shown("1001", "0.00", SHEET_AS_TEXT, "1001");
-    assert_int_equal(sheet_format_built_in(2).places, 2);
-    assert_int_equal(sheet_format_built_in(4).places, 2);
+    assert_int_equal(sheet_format_of_built_in_id(2).decimal_places, 2);
+    assert_int_equal(sheet_format_of_built_in_id(4).decimal_places, 2);
 }
 
 int main(void)

@@ -1,5 +1,5 @@
 /* The unit of a table's amounts, wherever people write it; and what only looks like one. */
-#include "intake/sheet_unit.h"
+#include "intake/sheet_currency_unit.h"
 
 #include <stdio.h>
 
@@ -12,7 +12,7 @@ static void expect_unit(struct sheet_unit unit, const char *text, const char *wa
                                        [UNIT_UNCLEAR] = "unclear",
                                        [UNIT_FOREIGN] = "foreign",
                                        [UNIT_UNKNOWN] = "unknown",
-                                       [UNIT_DIFFERS] = "differs"};
+                                       [UNIT_CONFLICTING] = "differs"};
     const char              *got = unit.says == UNIT_YUAN ? sheet_unit_name(unit) : says[unit.says];
     if (strcmp(got, want) != 0) fail_msg("%s: %s instead of %s", text, got, want);
 }

@@ -7,7 +7,7 @@
 
 static const struct mapping               mapping = {.event_header = {(const uint8_t *)"event", 5}};
 static const struct workbook_read_options wish = {.mapping = &mapping,
-                                                  .note = {(const uint8_t *)"note", 4}};
+                                                  .omitted_column = {(const uint8_t *)"note", 4}};
 
 static void expect_rows(struct bytes workbook, const char *wanted)
 {
@@ -26,13 +26,14 @@ static void texts_stay_what_they_are(void **state)
                                              {"", "", "far"}};
     DEFER(buf_fini) struct buf sheet = {0}, out = {0};
     (void)state;
-    assert_ok(workbook_begin(&sheet, 3));
+    assert_ok(workbook_begin_sheet(&sheet, 3));
     for (size_t i = 0; i < COUNT_OF(cells); i++) {
         for (size_t k = 0; k < 3; k++)
-            assert_ok(workbook_add_cell(&sheet, bytes_str(cells[i][k]), WORKBOOK_WRONG));
+            assert_ok(workbook_add_cell(&sheet, bytes_str(cells[i][k]), WORKBOOK_INVALID));
         assert_ok(workbook_end_row(&sheet));
     }
-    assert_ok(workbook_write(&sheet, (struct workbook_write_options){.name = "待改"}, &out));
+    assert_ok(
+        workbook_write_xlsx(&sheet, (struct workbook_write_options){.sheet_name = "待改"}, &out));
     assert_true(workbook_is_one(buf_bytes(&out)));
     expect_rows(buf_bytes(&out), "\"event\",\"name\"\n\"=1+1\",\" 6200990001100773670\"\n"
                                  "\"<a> & \"\"b\"\"\",\"00123\"\n\"\",\"\"\n\n");

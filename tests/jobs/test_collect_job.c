@@ -4,10 +4,10 @@
 #include <time.h>
 
 #include "app/bank_fixture.h"
-#include "app/litigation/lists/suit_overview.h"
+#include "app/litigation/lists/loan_and_suit_overviews.h"
 #include "host/json_ref.h"
-#include "store/litigation/suit.h"
-#include "store/robot/robot_loan_data.h"
+#include "store/litigation/suit_table.h"
+#include "store/robot/robot_collected_loan_data.h"
 
 enum { PATIENCE_MS = 20 * 1000 };
 
@@ -16,10 +16,10 @@ static int64_t add_overdue(struct bank_fixture *f, const struct robot_task_conte
 {
     DEFER(json_unref) json_t *row = json_pack("{s:s}", "contract_no", no);
     DEFER(cached_list_entry_fini) struct cached_list_entry o = {0};
-    assert_ok(robot_find_loan(office, bytes_str(no), &o.matter_id));
+    assert_ok(robot_find_loan_by_contract_no(office, bytes_str(no), &o.matter_id));
     assert_ok(db_begin(f->db));
     assert_ok(overview_encrypt(&f->bank, f->db, row, NULL, &o));
-    assert_ok(list_entry_cache_put(f->db, &o));
+    assert_ok(list_cache_put(f->db, &o));
     assert_ok(db_commit(f->db));
     return o.matter_id;
 }
@@ -44,7 +44,7 @@ static int64_t round_of(struct bank_fixture *f, int64_t matter_id)
 {
     DEFER(robot_loan_data_fini) struct robot_loan_data c = {0};
     const enum gz_err e = robot_loan_data_get(f->db, matter_id, &c);
-    return e == GZ_MISSING ? 0 : c.round;
+    return e == GZ_MISSING ? 0 : c.task_group_id;
 }
 
 static void wait_for_robots(struct bank_fixture *f, int64_t matter_id)
@@ -70,9 +70,9 @@ static void what_comes_into_default_is_collected_once(void **state)
         "event|contract|name|amount|file\nE1|L1|甲|1.00|\nE2|L2|乙|1.00|\nE3|L3|丙|1.00|\n");
     assert_ok(fixture_submit(&f, "batch", &r));
     assert_ok(flow_library_open("/nowhere", &flows, &why)); /* the program's own */
-    struct robot_task_context office = {.bank = &f.bank, .db = f.db, .flows = flows};
+    struct robot_task_context office = {.bank = &f.bank, .db = f.db, .scripts = flows};
     int64_t                   repaid, overdue = add_overdue(&f, &office, "L1");
-    assert_ok(robot_find_loan(&office, BYTES_LIT("L2"), &repaid));
+    assert_ok(robot_find_loan_by_contract_no(&office, BYTES_LIT("L2"), &repaid));
     fixture_open_pool(&f);
     assert_err(JOB_OPEN(robot_collect_job, office.bank, &job, office, BYTES_LIT("8 pm")),
                GZ_MALFORMED);

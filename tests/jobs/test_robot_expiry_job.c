@@ -5,7 +5,7 @@
 
 #include "host/host.h"
 #include "store/robot/robot_task.h"
-#include "store/robot/robot_trace.h"
+#include "store/robot/robot_task_trace.h"
 #include "store/store_fixture.h"
 
 enum { FILES_DAYS = 30, PATIENCE_MS = 20 * 1000 };
@@ -14,18 +14,18 @@ static int64_t add_task(int64_t loan, int days_ago)
 {
     const int64_t     at_ms = time_to_ms(clock_now()) - INT64_C(24) * 3600 * 1000 * days_ago;
     struct robot_task t = {.matter_id = loan,
-                           .flow = "f",
+                           .script_name = "f",
                            .state = ROBOT_DONE,
                            .created_ms = at_ms,
                            .ended_ms = at_ms};
-    assert_ok(buf_add_str(&t.sealed, "sealed"));
+    assert_ok(buf_add_str(&t.encrypted_data, "sealed"));
     assert_ok(robot_task_add(db, &t));
     for (int i = 0; i < 20; i++) { /* more than one turn takes */
-        struct robot_file f = {.task_id = t.id,
-                               .at_ms = at_ms,
-                               .kind = ROBOT_PICTURE,
-                               .name = BYTES_LIT("name"),
-                               .sealed = BYTES_LIT("content")};
+        struct robot_task_file f = {.task_id = t.id,
+                                    .at_ms = at_ms,
+                                    .kind = ROBOT_SCREENSHOT,
+                                    .encrypted_name = BYTES_LIT("name"),
+                                    .encrypted_content = BYTES_LIT("content")};
         assert_ok(robot_file_add(db, &f));
     }
     robot_task_fini(&t);
@@ -42,7 +42,7 @@ static enum gz_err count_file(void *ctx, int64_t id)
 static int count_files(int64_t task)
 {
     int n = 0;
-    assert_ok(robot_file_list(db, task, ROBOT_PICTURE, count_file, &n));
+    assert_ok(robot_file_list_ids(db, task, ROBOT_SCREENSHOT, count_file, &n));
     return n;
 }
 

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "litigation/claim_json.h"
+#include "litigation/claim_result_json.h"
 
 enum { STATUS_FAILED = 1 };
 
@@ -16,7 +16,7 @@ static enum gz_err write_answer(struct bytes question, struct buf *memory, struc
     if (e == GZ_MALFORMED) return json_input_errors_encode(&refusals, out);
     TRY(e);
     for (bool more = true; more;) {
-        TRY(claim_json_writer_next(&writer, out, &more));
+        TRY(claim_json_write_next_chunk(&writer, out, &more));
         (void)fwrite(out->p, 1, out->n, stdout);
         out->n = 0;
     }

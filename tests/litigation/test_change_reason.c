@@ -1,5 +1,5 @@
 /* By when a court has to be told that a loan's records have changed. */
-#include "litigation/suit_change_reason.h"
+#include "litigation/suit_outdated_reasons.h"
 
 #include "check.h"
 
@@ -8,7 +8,8 @@ static void assert_last_day(unsigned reasons, struct date hearing, const char *w
     const struct date before_the_holidays = {2026, 9, 29};
     char              text[DATE_TEXT_SIZE];
     assert_string_equal(
-        date_encode(change_reason_deadline(reasons, before_the_holidays, hearing), text), wanted);
+        date_encode(suit_outdated_action_deadline(reasons, before_the_holidays, hearing), text),
+        wanted);
 }
 
 static void the_weightiest_reason_gives_the_working_days(void **state)

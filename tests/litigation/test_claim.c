@@ -1,6 +1,6 @@
 /* Claims and court fees against the published vectors, and the examples that were worked by hand,
  * in which other code fills the structs. */
-#include "litigation/claim_json.h"
+#include "litigation/claim_result_json.h"
 
 #include <jansson.h>
 #include <stdio.h>
@@ -16,7 +16,7 @@ static const char *folder;
 static void write_claim(const struct claim_result *result, struct buf *out)
 {
     struct claim_json_writer writer = {.steps = {.result = result}};
-    for (bool more = true; more;) assert_ok(claim_json_writer_next(&writer, out, &more));
+    for (bool more = true; more;) assert_ok(claim_json_write_next_chunk(&writer, out, &more));
 }
 
 static json_t *answer(struct bytes question, bool is_fee)
@@ -26,7 +26,7 @@ static json_t *answer(struct bytes question, bool is_fee)
     struct claim_result        result;
     struct court_fee           fee;
 
-    const enum gz_err e = is_fee ? court_fee_from_json(question, &memory, &refusals, &fee)
+    const enum gz_err e = is_fee ? court_fee_calculate_from_json(question, &memory, &refusals, &fee)
                                  : claim_calculate_from_json(question, &memory, &refusals, &result);
     if (e == GZ_MALFORMED) assert_ok(json_input_errors_encode(&refusals, &out));
     else assert_ok(e);
@@ -114,10 +114,10 @@ static struct money yuan(int64_t v)
     return money_of_fen(v * 100);
 }
 
-static struct claim_note note(int64_t principal, int32_t rate_ppm, struct date from,
-                              struct date maturity)
+static struct claim_loan_note note(int64_t principal, int32_t rate_ppm, struct date from,
+                                   struct date maturity)
 {
-    struct claim_note n = claim_note_defaults;
+    struct claim_loan_note n = claim_note_defaults;
     n.principal = yuan(principal);
     n.annual_rate_ppm = rate_ppm;
     n.interest_from = from;
@@ -133,7 +133,7 @@ static void is_text(fen amount, const char *text)
 
 static void example_of_a_simple_loan(void **state)
 {
-    const struct claim_note n =
+    const struct claim_loan_note n =
         note(500000, 43500, (struct date){2024, 3, 21}, (struct date){2024, 7, 1});
     const struct claim_input in = {.notes_n = 1, .notes = &n, .cutoff = {2024, 12, 31}};
     struct claim_result      r;
@@ -154,7 +154,7 @@ static void example_of_instalments(void **state)
         {{2025, 2, 21}, {2000000}}, {{2025, 3, 21}, {2000000}}, {{2025, 4, 21}, {2000000}}};
     static const struct claim_payment payments[] = {{{2025, 2, 21}, {2037200}},
                                                     {{2025, 4, 1}, {500000}}};
-    struct claim_note                 n =
+    struct claim_loan_note            n =
         note(120000, 36000, (struct date){2025, 1, 21}, (struct date){2025, 6, 21});
     const struct claim_input in = {.notes_n = 1, .notes = &n, .cutoff = {2025, 6, 10}};
     struct claim_result      r;
@@ -174,11 +174,12 @@ static void example_of_instalments(void **state)
 
 static void example_of_two_notes(void **state)
 {
-    static const struct claim_payment payment = {{2025, 4, 10}, {6000000}};
-    static const struct claim_cost    cost = {.name = BYTES_LIT("律师费"), .amount = {200000}};
-    struct claim_note                 notes[] = {
-                        note(50000, 48000, (struct date){2025, 3, 1}, (struct date){2025, 3, 1}),
-                        note(80000, 36000, (struct date){2025, 3, 1}, (struct date){2025, 12, 1})};
+    static const struct claim_payment       payment = {{2025, 4, 10}, {6000000}};
+    static const struct claim_recovery_cost cost = {.name = BYTES_LIT("律师费"),
+                                                    .amount = {200000}};
+    struct claim_loan_note                  notes[] = {
+                         note(50000, 48000, (struct date){2025, 3, 1}, (struct date){2025, 3, 1}),
+                         note(80000, 36000, (struct date){2025, 3, 1}, (struct date){2025, 12, 1})};
     const struct claim_input in = {.notes_n = 2,
                                    .payments_n = 1,
                                    .costs_n = 1,
@@ -195,13 +196,13 @@ static void example_of_two_notes(void **state)
     is_text(r.interest, "378.14");
     is_text(r.total, "73098.14");
     assert_int_equal(r.warnings, WARNING_UNDATED_COST_PAID);
-    is_text(r.paid->split.costs, "2000.00");
-    is_text(r.paid->next->split.interest, "320.00");
+    is_text(r.payment_shares->split.costs, "2000.00");
+    is_text(r.payment_shares->next->split.interest, "320.00");
 }
 
 /* --- what other code may fill in wrongly ------------------------------------------------------ */
 
-static void refuse_note(const struct claim_note *n, const char *pointer,
+static void refuse_note(const struct claim_loan_note *n, const char *pointer,
                         enum json_input_error_code code)
 {
     const struct claim_input in = {.notes_n = 1, .notes = n, .cutoff = {2024, 12, 31}};
@@ -216,10 +217,10 @@ static void refuse_note(const struct claim_note *n, const char *pointer,
 
 static void values_out_of_bounds(void **state)
 {
-    const struct claim_note good =
+    const struct claim_loan_note good =
         note(500000, 43500, (struct date){2024, 3, 21}, (struct date){2024, 7, 1});
     const struct claim_instalment instalment = {.due = {2024, 5, 1}};
-    struct claim_note             bad = good;
+    struct claim_loan_note        bad = good;
     (void)state;
     bad.principal = (struct money){0};
     refuse_note(&bad, "/notes/0/principal", REFUSAL_POSITIVE);

@@ -1,12 +1,12 @@
 /* What holds for every claim, tried with invented ones. Each is made from a seed, which is said
  * where it fails; `test_litigation_claim_properties VECTORS SEED` begins with that one. */
-#include "litigation/claim_steps.h"
+#include "litigation/claim_calculation_rows.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
 
 #include "check.h"
-#include "litigation/claim_account.h"
+#include "litigation/claim_interest_account.h"
 #include "litigation/court_fee.h"
 
 enum { CLAIMS = 3000, NOTES = 4, ENTRIES = 6, DAY_FIRST = 19723 /* 2024-01-01 */, SPAN = 500 };
@@ -28,20 +28,20 @@ static bool one_in(int64_t n)
 
 /* A claim with room for its lists. */
 struct invented {
-    struct claim_input       in;
-    struct claim_note        notes[NOTES];
-    struct claim_rate_change steps[NOTES][ENTRIES];
-    struct claim_instalment  schedule[NOTES][ENTRIES];
-    struct claim_payment     payments[NOTES + 1][ENTRIES];
-    struct claim_cost        costs[ENTRIES];
+    struct claim_input         in;
+    struct claim_loan_note     notes[NOTES];
+    struct claim_rate_change   steps[NOTES][ENTRIES];
+    struct claim_instalment    schedule[NOTES][ENTRIES];
+    struct claim_payment       payments[NOTES + 1][ENTRIES];
+    struct claim_recovery_cost costs[ENTRIES];
 };
 
 static void invent_note(struct invented *v, size_t i, int32_t cutoff)
 {
-    struct claim_note *n = &v->notes[i];
-    const int32_t      from = DAY_FIRST + (int32_t)random_below(cutoff - DAY_FIRST);
-    const int32_t      term = (int32_t)random_below(SPAN);
-    const int64_t      principal = 1 + random_below(100000000);
+    struct claim_loan_note *n = &v->notes[i];
+    const int32_t           from = DAY_FIRST + (int32_t)random_below(cutoff - DAY_FIRST);
+    const int32_t           term = (int32_t)random_below(SPAN);
+    const int64_t           principal = 1 + random_below(100000000);
     *n = claim_note_defaults;
     n->principal = money_of_fen(principal);
     n->annual_rate_ppm = (int32_t)random_below(240000);
@@ -96,8 +96,8 @@ static void invent(struct invented *v)
             (struct claim_payment){date_of_days(day), money_of_fen(1 + random_below(50000000))};
     }
     while (v->in.costs_n < ENTRIES && one_in(2))
-        v->costs[v->in.costs_n++] =
-            (struct claim_cost){BYTES_LIT("律师费"), money_of_fen(1 + random_below(1000000)), {0}};
+        v->costs[v->in.costs_n++] = (struct claim_recovery_cost){
+            BYTES_LIT("律师费"), money_of_fen(1 + random_below(1000000)), {0}};
 }
 
 static struct claim_result calculate(const struct invented *v)
@@ -115,9 +115,9 @@ static struct claim_result calculate(const struct invented *v)
 static void steps_add_up(const struct invented *v)
 {
     const struct claim_result r = calculate(v);
-    struct claim_step         step;
+    struct claim_table_row    step;
     fen                       sum = 0;
-    for (struct claim_step_iterator s = {.result = &r}; claim_step_iterator_next(&s, &step);)
+    for (struct claim_table_row_iterator s = {.result = &r}; claim_table_next_row(&s, &step);)
         sum += step.amount;
     if (sum != r.total) fail_msg("seed %" PRIu64 ": steps do not add up", seed);
 }
@@ -126,15 +126,16 @@ static void steps_add_up(const struct invented *v)
 static void parts_explain_their_step(const struct invented *v)
 {
     const struct claim_result r = calculate(v);
-    struct claim_step         step;
-    for (struct claim_step_iterator s = {.result = &r}; claim_step_iterator_next(&s, &step);) {
+    struct claim_table_row    step;
+    for (struct claim_table_row_iterator s = {.result = &r}; claim_table_next_row(&s, &step);) {
         exact                      sum = 0;
         struct claim_interest_span part;
         if (step.days == 0) continue;
-        for (struct claim_span_iterator p = step.parts; claim_span_iterator_next(&p, &part);)
+        for (struct interest_span_iterator p = step.interest_spans;
+             interest_span_iterator_next(&p, &part);)
             sum += (exact)part.base * part.rate * part.days;
         if (divide_round_half_up(sum, (exact)RATE_WHOLE * step.year_days) != step.amount)
-            fail_msg("seed %" PRIu64 ": note %zu, kind %d", seed, step.note, (int)step.kind);
+            fail_msg("seed %" PRIu64 ": note %zu, kind %d", seed, step.note_number, (int)step.kind);
     }
 }
 
@@ -152,18 +153,19 @@ static void order_in_the_file_is_free(struct invented *v)
 /* However the days are cut, the sums are the same before they are rounded. */
 static void days_are_additive(const struct invented *v)
 {
-    struct arena         arena = {space, 0, sizeof space};
-    struct claim_account whole, cut;
-    const int32_t        cutoff = (int32_t)date_to_days(v->in.cutoff);
+    struct arena                  arena = {space, 0, sizeof space};
+    struct claim_interest_account whole, cut;
+    const int32_t                 cutoff = (int32_t)date_to_days(v->in.cutoff);
     assert_ok(claim_account_open(&whole, &v->in, &v->notes[0], 0, &arena));
     assert_ok(claim_account_open(&cut, &v->in, &v->notes[0], 0, &arena));
-    claim_account_advance(&whole, cutoff);
+    claim_account_accrue_until(&whole, cutoff);
     while (cut.day < cutoff) {
         const int32_t day = cut.day + 1 + (int32_t)random_below(40);
-        claim_account_advance(&cut, day < cutoff ? day : cutoff);
+        claim_account_accrue_until(&cut, day < cutoff ? day : cutoff);
     }
     if (whole.interest_sum != cut.interest_sum || whole.penalty_sum != cut.penalty_sum ||
-        whole.over_24 != cut.over_24 || whole.principal_days != cut.principal_days ||
+        whole.interest_above_cap != cut.interest_above_cap ||
+        whole.principal_days != cut.principal_days ||
         whole.interest_unpaid != cut.interest_unpaid ||
         claim_account_compound_interest(&whole) != claim_account_compound_interest(&cut))
         fail_msg("seed %" PRIu64 ": days are not additive", seed);
@@ -187,8 +189,9 @@ static void fee_is_monotone(void **state)
     struct court_fee last = {0};
     (void)state;
     for (fen amount = 1; amount < (fen)INT64_MAX; amount += 1 + amount / 997) {
-        const struct court_fee fee = court_fee_of(amount);
-        assert_true(fee.full >= last.full && fee.half >= last.half && fee.half <= fee.full);
+        const struct court_fee fee = court_fee_for_claim_amount(amount);
+        assert_true(fee.full_fee >= last.full_fee && fee.halved_fee >= last.halved_fee &&
+                    fee.halved_fee <= fee.full_fee);
         last = fee;
     }
 }

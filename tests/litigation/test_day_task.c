@@ -1,9 +1,9 @@
 /* The rules of the day: how a suit stands goes in, what a person reads comes out. */
-#include "litigation/day_task.h"
+#include "litigation/daily_todo_list.h"
 
 #include <stdio.h>
 
-#include "litigation/case/case_stage.h"
+#include "litigation/case/filed_suit_progress.h"
 #include "check.h"
 
 static const struct date today = {2026, 12, 21}; /* a Monday */
@@ -14,27 +14,28 @@ static struct date day_of(int d)
 }
 
 /* "due fee 2 2026-12-21 700.00 A": group, kind, cases, date, amount, the most urgent one. */
-static void write_list(const struct day_task_list *l, char *out, size_t size)
+static void write_list(const struct daily_todo_list *l, char *out, size_t size)
 {
     static const char *const groups[] = {"due", "week", "open", "later"};
     size_t                   n = 0;
     out[0] = 0;
     for (size_t i = 0; i < l->n; i++) {
-        const struct day_task *t = &l->tasks[i];
-        char                   date[DATE_TEXT_SIZE], money[MONEY_TEXT_SIZE];
-        n += (size_t)snprintf(out + n, size - n, "%s %s %zu %s %s %.*s\n", groups[t->group],
-                              day_task_name(t->kind), t->n,
-                              date_encode(t->due.year != 0 ? t->due : t->since, date),
-                              money_encode(t->amount, money), (int)t->first.n, t->first.p);
+        const struct daily_todo_group *t = &l->tasks[i];
+        char                           date[DATE_TEXT_SIZE], money[MONEY_TEXT_SIZE];
+        n += (size_t)snprintf(out + n, size - n, "%s %s %zu %s %s %.*s\n", groups[t->urgency],
+                              daily_todo_api_name(t->kind), t->tasks_n,
+                              date_encode(t->due.year != 0 ? t->due : t->waiting_since, date),
+                              money_encode(t->amount, money), (int)t->first_suit_reference.n,
+                              t->first_suit_reference.p);
     }
 }
 
-static void check_day(const struct suit_task_facts *cases, size_t n, enum day_task_role who,
+static void check_day(const struct suit_todo_input *cases, size_t n, enum daily_todo_staff_role who,
                       const char *wanted)
 {
-    struct day_task_list l = {0};
-    char                 text[2048];
-    for (size_t i = 0; i < n; i++) day_task_list_add_suit(&cases[i], who, today, &l);
+    struct daily_todo_list l = {0};
+    char                   text[2048];
+    for (size_t i = 0; i < n; i++) daily_todo_add_suit_tasks(&cases[i], who, today, &l);
     write_list(&l, text, sizeof text);
     assert_string_equal(text, wanted);
 }
@@ -49,7 +50,7 @@ static void check_day(const struct suit_task_facts *cases, size_t n, enum day_ta
 static void what_follows_decides_the_order(void **state)
 {
     (void)state;
-    const struct suit_task_facts cases[] = {
+    const struct suit_todo_input cases[] = {
         SUIT("A", APPROVED), /* came first, and can wait */
         SUIT("B", RETURNED),
         SUIT("C", APPROVED, TOLD(SUPPLEMENT_DUE), .supplement_due = day_of(2)),
@@ -58,7 +59,7 @@ static void what_follows_decides_the_order(void **state)
         SUIT("F", APPROVED, TOLD(FEE), .fee_due = day_of(7), .fee = {100}),
         SUIT("G", APPROVED, TOLD(FEE), .fee_due = day_of(8), .fee = {200}),
         SUIT("H", APPROVED, TOLD(RETURNED)),
-        SUIT("I", APPROVED, .is_filed = true, .is_unknown = true),
+        SUIT("I", APPROVED, .is_filed = true, .is_delivery_unknown = true),
     };
     check_day(cases, COUNT_OF(cases), DAY_OFFICER,
               "due fee 2 2026-12-20 700.00 E\n"
@@ -74,15 +75,15 @@ static void what_follows_decides_the_order(void **state)
 static void each_sees_what_he_can_do(void **state)
 {
     (void)state;
-    const struct suit_task_facts cases[] = {
+    const struct suit_todo_input cases[] = {
         SUIT("A", DRAFTED),
-        SUIT("B", DRAFTED, .is_own = true), /* somebody else approves it */
-        SUIT("C", DRAFTED, .lacks_facts = true),
+        SUIT("B", DRAFTED, .is_drafted_by_user = true), /* somebody else approves it */
+        SUIT("C", DRAFTED, .is_blocked_by_screening = true),
         SUIT("D", APPROVED),
         SUIT("E", DROPPED, TOLD(FILED_THOUGH_DROPPED)),
         /* Mended for the court: the reviewer has the court's time. */
         SUIT("F", DRAFTED, TOLD(SUPPLEMENT_DUE), .supplement_due = day_of(0),
-             .papers_due = day_of(0)),
+             .filing_due = day_of(0)),
     };
     check_day(cases, COUNT_OF(cases), DAY_REVIEWER,
               "due approve 1 2026-12-21 1000.00 F\n"
@@ -98,7 +99,7 @@ static void each_sees_what_he_can_do(void **state)
 static void nothing_waits(void **state)
 {
     (void)state;
-    const struct suit_task_facts cases[] = {
+    const struct suit_todo_input cases[] = {
         SUIT("A", APPROVED, .is_filed = true), /* the court has it */
         SUIT("B", DRAFTING),
         SUIT("C", DROPPED),
@@ -115,9 +116,9 @@ static void nothing_waits(void **state)
 static const char *stage_suit(enum filing_state filing, const char *court, bool owes,
                               bool is_supplement)
 {
-    struct filed_suit_facts f = {filing, is_supplement, 0, owes, false};
-    (void)(court_state_of(court, &f.court_state) == GZ_OK);
-    return case_stage_name(case_stage_of(case_progress_of(&f)));
+    struct filed_suit_stage_input f = {filing, is_supplement, 0, owes, false};
+    (void)(court_filing_state_from_name(court, &f.court_state) == GZ_OK);
+    return filed_suit_api_stage_name(filed_suit_api_stage_of(filed_suit_progress_of(&f)));
 }
 
 static void the_court_says_how_far_a_case_is(void **state)
@@ -143,10 +144,11 @@ static void the_court_says_how_far_a_case_is(void **state)
 static void a_change_is_the_drafter_s_until_its_last_day(void **state)
 {
     (void)state;
-    const struct suit_task_facts cases[] = {
-        SUIT("A", APPROVED, TOLD(CHANGED), .change_due = day_of(0), .is_own = true),
+    const struct suit_todo_input cases[] = {
+        SUIT("A", APPROVED, TOLD(CHANGED), .change_due = day_of(0), .is_drafted_by_user = true),
         SUIT("B", APPROVED, TOLD(CHANGED), .change_due = day_of(-1)),
-        SUIT("C", APPROVED, TOLD(CHANGED), .change_due = day_of(2), .has_reason = true)};
+        SUIT("C", APPROVED, TOLD(CHANGED), .change_due = day_of(2),
+             .has_reason_to_continue = true)};
     check_day(cases, COUNT_OF(cases), DAY_OFFICER, "due changed 1 2026-12-21 1000.00 A\n");
     check_day(cases, COUNT_OF(cases), DAY_REVIEWER,
               "due changed 1 2026-12-20 1000.00 B\nweek confirm 1 2026-12-23 1000.00 C\n");

@@ -1,19 +1,19 @@
 /* A line that is handed in: whatever it holds, all its defects find room; who may move a filing. */
-#include "litigation/filing.h"
+#include "litigation/court_filing_json.h"
 
 #include <stdlib.h>
 
 #include "check.h"
-#include "litigation/court_state.h"
+#include "litigation/court_filing_state.h"
 
 /* How many defects. */
 static size_t read_line(struct bytes line, struct filing *out)
 {
-    const size_t          room = filing_arena_size(line.n);
-    struct arena          arena = {.p = malloc(room), .cap = room};
-    struct filing_defects defects = {.arena = &arena};
+    const size_t                    room = filing_decode_arena_size(line.n);
+    struct arena                    arena = {.p = malloc(room), .cap = room};
+    struct filing_validation_errors defects = {.arena = &arena};
     assert_non_null(arena.p);
-    assert_ok(filing_read(line, &defects, out));
+    assert_ok(filing_decode_json(line, &defects, out));
     free(arena.p);
     return defects.n;
 }
@@ -94,13 +94,13 @@ static void who_may_move_what(void **state)
                                           "returned: refused by judge\n";
     DEFER(buf_fini) struct buf seen = {0};
     (void)state;
-    for (enum court_state from = COURT_RECEIVED; from <= COURT_DEEMED_WITHDRAWN; from++)
-        for (enum court_state to = COURT_RECEIVED; to <= COURT_DEEMED_WITHDRAWN; to++)
-            for (enum court_actor by = 0; by < COURT_ACTORS; by++) {
-                enum court_state s = from;
-                if (court_state_transition(&s, by, to) != GZ_OK) continue;
-                assert_ok(buf_addf(&seen, "%s: %s by %s\n", court_state_name(from),
-                                   court_state_name(to), court_actor_name(by)));
+    for (enum court_filing_state from = COURT_RECEIVED; from <= COURT_DEEMED_WITHDRAWN; from++)
+        for (enum court_filing_state to = COURT_RECEIVED; to <= COURT_DEEMED_WITHDRAWN; to++)
+            for (enum court_step_actor by = 0; by < COURT_ACTORS; by++) {
+                enum court_filing_state s = from;
+                if (court_filing_state_transition(&s, by, to) != GZ_OK) continue;
+                assert_ok(buf_addf(&seen, "%s: %s by %s\n", court_filing_state_name(from),
+                                   court_filing_state_name(to), court_actor_name(by)));
             }
     assert_ok(buf_add_byte(&seen, 0));
     assert_string_equal((const char *)seen.p, wanted);

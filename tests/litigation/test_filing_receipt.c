@@ -54,24 +54,24 @@ static int begin(void **state)
     return 0;
 }
 
-static struct filed as_filed(void)
+static struct expected_filing_receipt as_filed(void)
 {
-    return (struct filed){.chain = BYTES_LIT("guzheng/shandong"),
-                          .court = BYTES_LIT("court-example"),
-                          .court_code = BYTES_LIT("鲁9999"),
-                          .filer = BYTES_LIT("bank-example"),
-                          .reference = BYTES_LIT("HT-2026-0001"),
-                          .line = BYTES_LIT(line),
-                          .keys = &key,
-                          .keys_n = 1};
+    return (struct expected_filing_receipt){.chain_name = BYTES_LIT("guzheng/shandong"),
+                                            .court = BYTES_LIT("court-example"),
+                                            .court_code = BYTES_LIT("鲁9999"),
+                                            .filer = BYTES_LIT("bank-example"),
+                                            .reference = BYTES_LIT("HT-2026-0001"),
+                                            .filing_json = BYTES_LIT(line),
+                                            .keys = &key,
+                                            .keys_n = 1};
 }
 
 static void the_example_is_right_and_encodes_to_itself(void **state)
 {
-    DEFER(buf_fini) struct buf text = {0};
-    const struct filed         filed = as_filed();
-    struct filing_receipt      r = {0};
-    const char                *why = NULL;
+    DEFER(buf_fini) struct buf           text = {0};
+    const struct expected_filing_receipt filed = as_filed();
+    struct filing_receipt                r = {0};
+    const char                          *why = NULL;
     (void)state;
     assert_ok(filing_receipt_check(BYTES_LIT(example), &filed, &r, &why));
     assert_int_equal(r.received_at.s, 1797816600);
@@ -84,7 +84,7 @@ static void the_example_is_right_and_encodes_to_itself(void **state)
 
 static void no_other_byte_is_taken(void **state)
 {
-    const struct filed filed = as_filed();
+    const struct expected_filing_receipt filed = as_filed();
     (void)state;
     for (size_t i = 0; i < sizeof example - 1; i++) {
         uint8_t               wire[sizeof example - 1];
@@ -95,29 +95,29 @@ static void no_other_byte_is_taken(void **state)
         const enum gz_err e = filing_receipt_check(BYTES_OF(wire), &filed, &r, &why);
         assert_true(e == GZ_MALFORMED || e == GZ_MISMATCH);
         assert_non_null(why);
-        assert_null(r.chain.p);
+        assert_null(r.chain_name.p);
     }
 }
 
 /* Rightly signed, but not for this filing. */
 static void it_is_for_this_filing_alone(void **state)
 {
-    struct filed          tries[7];
-    struct filing_receipt r;
-    const char           *why;
-    struct key            other = key;
+    struct expected_filing_receipt tries[7];
+    struct filing_receipt          r;
+    const char                    *why;
+    struct key                     other = key;
     (void)state;
     for (size_t i = 0; i < COUNT_OF(tries); i++) tries[i] = as_filed();
-    tries[0].chain = BYTES_LIT("guzheng/other");
+    tries[0].chain_name = BYTES_LIT("guzheng/other");
     tries[1].court = BYTES_LIT("court-other");
     tries[2].court_code = BYTES_LIT("鲁9902");
     tries[3].filer = BYTES_LIT("bank-other");
     tries[4].reference = BYTES_LIT("HT-2026-0002");
-    tries[5].line.n--;
+    tries[5].filing_json.n--;
     tries[6].keys_n = 0;
     for (size_t i = 0; i < COUNT_OF(tries); i++)
         assert_err(filing_receipt_check(BYTES_LIT(example), &tries[i], &r, &why), GZ_MISMATCH);
-    struct filed filed = as_filed();
+    struct expected_filing_receipt filed = as_filed();
     other.purpose = KEY_SUBMISSION; /* the right key in another office */
     filed.keys = &other;
     assert_err(filing_receipt_check(BYTES_LIT(example), &filed, &r, &why), GZ_MISMATCH);
@@ -129,12 +129,12 @@ static void what_a_court_signs_is_taken(void **state)
     char                       path[] = "/tmp/filing_receipt_XXXXXX";
     DEFER(buf_fini) struct buf note = {0}, signature = {0};
     struct signer             *signer = NULL;
-    struct filing_receipt      r = {.chain = BYTES_LIT("guzheng/demo-intl"),
+    struct filing_receipt      r = {.chain_name = BYTES_LIT("guzheng/demo-intl"),
                                     .court = BYTES_LIT("court.lx"),
                                     .court_code = BYTES_LIT("鲁9999"),
                                     .filer = BYTES_LIT("ccb.sd"),
                                     .reference = BYTES_LIT("A"),
-                                    .sm3 = hash_of(SUITE_GM, BYTES_LIT("{}")),
+                                    .filing_sm3 = hash_of(SUITE_GM, BYTES_LIT("{}")),
                                     .received_at = {1797816600, 0},
                                     .publish_by = {1797820200, 0},
                                     .evidence_number =
@@ -151,20 +151,20 @@ static void what_a_court_signs_is_taken(void **state)
     assert_ok(signer_sign_note(signer, buf_bytes(&note), &signature));
     assert_ok(buf_add_byte(&note, '\n'));
     assert_ok(buf_add(&note, buf_bytes(&signature)));
-    const struct filed filed = {r.chain,     r.court,         r.court_code, r.filer,
-                                r.reference, BYTES_LIT("{}"), &fresh,       1};
+    const struct expected_filing_receipt filed = {
+        r.chain_name, r.court, r.court_code, r.filer, r.reference, BYTES_LIT("{}"), &fresh, 1};
     assert_ok(filing_receipt_check(buf_bytes(&note), &filed, &r, &why));
     signer_free(&signer);
 }
 
 static void no_value_makes_another_line(void **state)
 {
-    DEFER(buf_fini) struct buf text = {0};
-    const struct filed         filed = as_filed();
-    struct filing_receipt      good, r;
-    const char                *why;
-    const struct bytes         wrong[] = {BYTES_LIT(""), BYTES_LIT("a\nb"), BYTES_LIT("a b"),
-                                          BYTES_LIT("a\r")};
+    DEFER(buf_fini) struct buf           text = {0};
+    const struct expected_filing_receipt filed = as_filed();
+    struct filing_receipt                good, r;
+    const char                          *why;
+    const struct bytes wrong[] = {BYTES_LIT(""), BYTES_LIT("a\nb"), BYTES_LIT("a b"),
+                                  BYTES_LIT("a\r")};
     (void)state;
     assert_ok(filing_receipt_check(BYTES_LIT(example), &filed, &good, &why));
     for (size_t i = 0; i < COUNT_OF(wrong); i++) {

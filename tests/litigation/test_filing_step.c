@@ -39,10 +39,10 @@ static void check_step(const char *trace, struct filing_delivery_state *c, const
     const struct filing_event e = {
         .kind = event_named(json_string_value(json_object_get(step, "event"))),
         .at_s = json_integer_value(json_object_get(step, "at")),
-        .after_s = json_integer_value(json_object_get(step, "after")),
-        .version = (uint64_t)json_integer_value(json_object_get(step, "version")),
+        .retry_after_s = json_integer_value(json_object_get(step, "after")),
+        .status_version = (uint64_t)json_integer_value(json_object_get(step, "version")),
         .court_state = bytes_str(state == NULL ? "" : state),
-        .is_fee_open = json_is_true(json_object_get(step, "fee_open"))};
+        .is_fee_unpaid = json_is_true(json_object_get(step, "fee_open"))};
     filing_state_apply_event(c, &e, &got);
     const char *wanted = json_string_value(json_object_get(step, "state"));
     if (strcmp(filing_state_name(c->state), wanted) != 0 || got.n != json_array_size(acts))
@@ -142,7 +142,7 @@ static void happen(struct world *w, struct filing_event e)
     struct filing_actions acts;
     e.at_s = w->now_s;
     filing_state_apply_event(&w->c, &e, &acts);
-    if (e.kind == FILING_MEND && w->c.state == FILING_READY) w->bytes++;
+    if (e.kind == FILING_AMEND && w->c.state == FILING_READY) w->bytes++;
     for (size_t i = 0; i < acts.n; i++) {
         const struct filing_action *a = &acts.list[i];
         if (a->kind == FILING_SEND || a->kind == FILING_QUERY)
@@ -175,8 +175,9 @@ static void answer_copy(struct world *w, const struct copy *c)
     if (c->is_answered && c->is_absent)
         e.kind = c->is_query ? FILING_ABSENT : below(w, 2) != 0 ? FILING_DEFECTS : FILING_REFUSED;
     else if (c->is_answered)
-        e = (struct filing_event){.kind = w->court_bytes == w->bytes ? FILING_STATUS : FILING_OTHER,
-                                  .version = w->version,
+        e = (struct filing_event){.kind = w->court_bytes == w->bytes ? FILING_STATUS
+                                                                     : FILING_CONTENT_CONFLICT,
+                                  .status_version = w->version,
                                   .court_state = BYTES_LIT("received")};
     happen(w, e);
 }
@@ -194,10 +195,10 @@ static void pass_second(struct world *w, bool is_calm)
     }
     if (w->due_s <= w->now_s) {
         w->due_s = INT64_MAX;
-        happen(w, (struct filing_event){.kind = FILING_DUE});
+        happen(w, (struct filing_event){.kind = FILING_WAIT_OVER});
     }
     if (is_calm) return;
-    if (below(w, 300) == 0) happen(w, (struct filing_event){.kind = FILING_MEND});
+    if (below(w, 300) == 0) happen(w, (struct filing_event){.kind = FILING_AMEND});
     if (below(w, 300) == 0) happen(w, (struct filing_event){.kind = FILING_DROP});
     if (below(w, 200) != 0) return;
     for (size_t i = 0; i < w->copies_n; i++) w->copies[i].is_open = false; /* a restart */

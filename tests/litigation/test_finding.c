@@ -1,20 +1,20 @@
 /* The table of findings holds together. */
-#include "litigation/screening_result.h"
+#include "litigation/prefiling_screening_results.h"
 
 #include "check.h"
 
 static void each_says_what_it_means_and_who_ends_it(void **state)
 {
     (void)state;
-    for (enum screening_code f = 0; f < SCREENING_CODES_N; f++) {
-        const struct screening_definition *r = screening_definition(f);
-        enum screening_code                named = SCREENING_CODES_N;
-        if (r->says[0] == 0 || r->effect[0] == 0) fail_msg("no sentence: %s", r->code);
+    for (enum screening_finding_code f = 0; f < SCREENING_CODES_N; f++) {
+        const struct screening_finding_definition *r = screening_finding_definition_of(f);
+        enum screening_finding_code                named = SCREENING_CODES_N;
+        if (r->message[0] == 0 || r->effect[0] == 0) fail_msg("no sentence: %s", r->code);
         assert_true(r->remedy[0] != 0 || r->level == SCREENING_FIXED ||
                     f == SCREENING_PAPER_MISSING);
-        if (r->who != SCREENING_BY_PERSON)
-            assert_int_equal(r->level == SCREENING_NOTICE, r->who == SCREENING_BY_REVIEWER);
-        assert_int_equal(r->level == SCREENING_FIXED, r->who == SCREENING_BY_NOBODY);
+        if (r->resolved_by != SCREENING_BY_PERSON)
+            assert_int_equal(r->level == SCREENING_NOTICE, r->resolved_by == SCREENING_BY_REVIEWER);
+        assert_int_equal(r->level == SCREENING_FIXED, r->resolved_by == SCREENING_BY_NOBODY);
         assert_true(screening_code_from_name(r->source, bytes_str(r->code), &named));
         /* These two are other wordings of the code "form", and are mended in the same way. */
         const bool is_of_form = f == SCREENING_PAPER_CHOICE || f == SCREENING_PAPER_OWNER;
@@ -27,20 +27,23 @@ static void each_says_what_it_means_and_who_ends_it(void **state)
 static void no_reason_is_taken_for_two(void **state)
 {
     (void)state;
-    for (enum screening_code a = 0; a < SCREENING_CODES_N; a++)
-        for (enum screening_code b = 0;
-             b < SCREENING_CODES_N && screening_definition(a)->who == SCREENING_BY_PERSON; b++)
+    for (enum screening_finding_code a = 0; a < SCREENING_CODES_N; a++)
+        for (enum screening_finding_code b = 0;
+             b < SCREENING_CODES_N &&
+             screening_finding_definition_of(a)->resolved_by == SCREENING_BY_PERSON;
+             b++)
             assert_true(a == b || b == SCREENING_PAPER_GUARANTEE_OVER ||
                         b == SCREENING_PAPER_LIMITATION ||
-                        strcmp(screening_definition(a)->code, screening_definition(b)->code) != 0);
+                        strcmp(screening_finding_definition_of(a)->code,
+                               screening_finding_definition_of(b)->code) != 0);
 }
 
 static void those_of_a_loan_stand_in_the_order_of_an_answer(void **state)
 {
     (void)state;
-    for (enum screening_code f = 1; f < SCREENING_CODES_N; f++) {
-        const struct screening_definition *before = screening_definition(f - 1),
-                                          *r = screening_definition(f);
+    for (enum screening_finding_code f = 1; f < SCREENING_CODES_N; f++) {
+        const struct screening_finding_definition *before = screening_finding_definition_of(f - 1),
+                                                  *r = screening_finding_definition_of(f);
         assert_int_equal(r->source == SCREENING_FROM_LOAN, (int)f < SCREENING_LOANS_N);
         if (r->source == SCREENING_FROM_LOAN)
             assert_true(before->level < r->level ||
@@ -53,7 +56,7 @@ static void what_is_filled_in_stays_text(void **state)
     DEFER(buf_fini) struct buf said = {0};
     const struct bytes         fill[] = {BYTES_LIT("{}%s"), BYTES_LIT("JJ-1")};
     (void)state;
-    assert_ok(screening_add_message(SCREENING_LOAN_NUMBER, fill, &said));
+    assert_ok(screening_finding_append_message(SCREENING_LOAN_NUMBER, fill, &said));
     assert_true(bytes_eq(buf_bytes(&said), BYTES_LIT("记录的借据编号写作{}%s，按JJ-1计入")));
 }
 

@@ -7,7 +7,7 @@
 
 #include "check.h"
 #include "never_says.h"
-#include "litigation/record_citation.h"
+#include "litigation/exhibit_source_citation.h"
 
 static const char *folder;
 
@@ -32,7 +32,7 @@ static struct fixing fixing_of(const json_t *of)
 
 static void the_words_are_those_of_the_vectors(void **state)
 {
-    char   path[1024], line[1024], words[FIXING_SHORT_SIZE];
+    char   path[1024], line[1024], words[DELAY_LABEL_SIZE];
     size_t n = 0;
     (void)state;
     (void)snprintf(path, sizeof path, "%s/fixing.jsonl", folder);
@@ -62,19 +62,21 @@ static void a_paper_is_as_late_as_its_latest_record(void **state)
     const struct date   june = {2026, 6, 8}, july = {2026, 7, 21}, december = {2026, 12, 22};
     const struct fixing early[] = {{july, july, .is_made = false}, {june, june, .is_made = false}};
     struct fixing       paper = {.fixed = december, .is_made = true, .basis.is_checked = true};
-    char                words[FIXING_SHORT_SIZE];
+    char                words[DELAY_LABEL_SIZE];
     (void)state;
-    for (size_t i = 0; i < COUNT_OF(early); i++) recording_delay_add_source(&paper, &early[i]);
+    for (size_t i = 0; i < COUNT_OF(early); i++)
+        recording_delay_merge_source_record(&paper, &early[i]);
     assert_string_equal(recording_delay_short_label(&paper, words), "原始记录当日存证");
     assert_int_equal(paper.basis.since.month, 6);
 
     struct fixing late = paper, silent = paper;
-    recording_delay_add_source(&late, &(struct fixing){.happened = june, .fixed = december});
+    recording_delay_merge_source_record(&late,
+                                        &(struct fixing){.happened = june, .fixed = december});
     /* One of three records was fixed half a year late. */
     NEVER_SAYS("原始记录当日存证", assert_string_equal(recording_delay_short_label(&late, words),
                                                        "原始记录存在延迟存证"));
     assert_int_equal(fixing_days(&late), 197);
-    recording_delay_add_source(&silent, &(struct fixing){.fixed = june});
+    recording_delay_merge_source_record(&silent, &(struct fixing){.fixed = june});
     /* One record does not disclose its day. */
     NEVER_SAYS("原始记录当日存证",
                assert_string_equal(recording_delay_short_label(&silent, words), "原始记录未核对"));
@@ -85,14 +87,14 @@ static void few_records_are_cited_by_number(void **state)
     const struct cited_record  list[] = {{BYTES_LIT("a-1"), 3}, {BYTES_LIT("b-2"), 4}};
     DEFER(buf_fini) struct buf text = {0};
     (void)state;
-    assert_ok(citation_encode(list, COUNT_OF(list), &text));
+    assert_ok(exhibit_citation_encode(list, COUNT_OF(list), &text));
     assert_true(bytes_eq(buf_bytes(&text), BYTES_LIT("a-1、b-2")));
-    assert_true(
-        citation_includes_record(buf_bytes(&text), (struct cited_record){BYTES_LIT("b-2"), 9}));
-    assert_false(
-        citation_includes_record(buf_bytes(&text), (struct cited_record){BYTES_LIT("b"), 4}));
-    assert_false(citation_includes_record(BYTES_LIT("本事项第 "), list[0]));
-    assert_false(citation_includes_record(BYTES_LIT("本事项第 -、x-9、4- 条"), list[1]));
+    assert_true(exhibit_citation_includes_record(buf_bytes(&text),
+                                                 (struct cited_record){BYTES_LIT("b-2"), 9}));
+    assert_false(exhibit_citation_includes_record(buf_bytes(&text),
+                                                  (struct cited_record){BYTES_LIT("b"), 4}));
+    assert_false(exhibit_citation_includes_record(BYTES_LIT("本事项第 "), list[0]));
+    assert_false(exhibit_citation_includes_record(BYTES_LIT("本事项第 -、x-9、4- 条"), list[1]));
 }
 
 /* Places 1, 2, 4, 5, 7, 8 …: a notice stands between each two repayments. */
@@ -102,15 +104,15 @@ static void many_records_are_cited_by_place(void **state)
     (void)state;
     for (size_t i = 0; i < COUNT_OF(list); i++) list[i].seq = i + i / 2 + 1;
     DEFER(buf_fini) struct buf text = {0}, cut = {0};
-    assert_ok(citation_encode(list, 600, &text));
+    assert_ok(exhibit_citation_encode(list, 600, &text));
     assert_true(bytes_starts(buf_bytes(&text), BYTES_LIT("本事项第 1-2、4-5、")));
     for (uint64_t seq = 0; seq < 1000; seq++)
         assert_int_equal(
-            citation_includes_record(buf_bytes(&text), (struct cited_record){.seq = seq}),
+            exhibit_citation_includes_record(buf_bytes(&text), (struct cited_record){.seq = seq}),
             seq % 3 != 0 && seq <= list[599].seq);
-    assert_ok(citation_encode(list, COUNT_OF(list), &cut));
+    assert_ok(exhibit_citation_encode(list, COUNT_OF(list), &cut));
     assert_true(cut.n <= CITATION_SIZE_MAX);
-    assert_false(citation_includes_record(buf_bytes(&cut), list[COUNT_OF(list) - 1]));
+    assert_false(exhibit_citation_includes_record(buf_bytes(&cut), list[COUNT_OF(list) - 1]));
 }
 
 /* A loan that an earlier version has parted: the second and third are of another matter. */
@@ -121,14 +123,14 @@ static void records_of_other_matters_are_cited_by_number(void **state)
     (void)state;
     for (size_t i = 3; i < COUNT_OF(list); i++) list[i].seq = i - 1;
     list[0].seq = 1;
-    list[1].id = BYTES_LIT("a-1");
-    list[2].id = BYTES_LIT("b-2");
-    assert_ok(citation_encode(list, COUNT_OF(list), &text));
+    list[1].evidence_number = BYTES_LIT("a-1");
+    list[2].evidence_number = BYTES_LIT("b-2");
+    assert_ok(exhibit_citation_encode(list, COUNT_OF(list), &text));
     assert_true(bytes_eq(buf_bytes(&text), BYTES_LIT("a-1、b-2、本事项第 1、2-101 条")));
     for (size_t i = 0; i < COUNT_OF(list); i++)
-        assert_true(citation_includes_record(buf_bytes(&text), list[i]));
-    assert_false(
-        citation_includes_record(buf_bytes(&text), (struct cited_record){BYTES_LIT("c-3"), 0}));
+        assert_true(exhibit_citation_includes_record(buf_bytes(&text), list[i]));
+    assert_false(exhibit_citation_includes_record(buf_bytes(&text),
+                                                  (struct cited_record){BYTES_LIT("c-3"), 0}));
 }
 
 int main(int argc, char **argv)

@@ -1,4 +1,4 @@
-#include "litigation/hearing_clash.h"
+#include "litigation/hearing_conflict.h"
 
 #include "check.h"
 
@@ -7,10 +7,11 @@ static struct hearing_slot slot_at(int day, int minute, const char *court, const
     return (struct hearing_slot){{2027, 1, day}, minute, bytes_str(court), bytes_str(room)};
 }
 
-static void check_clash(struct hearing_slot a, struct hearing_slot b, enum hearing_clash wanted)
+static void check_clash(struct hearing_slot a, struct hearing_slot b,
+                        enum hearing_conflict_kind wanted)
 {
-    assert_int_equal(hearing_clash_of(&a, &b), wanted);
-    assert_int_equal(hearing_clash_of(&b, &a), wanted);
+    assert_int_equal(hearing_find_conflict(&a, &b), wanted);
+    assert_int_equal(hearing_find_conflict(&b, &a), wanted);
 }
 
 static void another_court_needs_time_to_get_there(void **state)
@@ -18,8 +19,8 @@ static void another_court_needs_time_to_get_there(void **state)
     const struct hearing_slot nine = slot_at(21, 540, "青棠", "一庭");
     (void)state;
     check_clash(nine, slot_at(21, 540, "白鹭", "一庭"), CLASH_SAME_TIME);
-    check_clash(nine, slot_at(21, 600, "白鹭", "一庭"), CLASH_TOO_FAR);
-    check_clash(nine, slot_at(21, 719, "白鹭", "一庭"), CLASH_TOO_FAR);
+    check_clash(nine, slot_at(21, 600, "白鹭", "一庭"), CLASH_NO_TIME_TO_TRAVEL);
+    check_clash(nine, slot_at(21, 719, "白鹭", "一庭"), CLASH_NO_TIME_TO_TRAVEL);
     check_clash(nine, slot_at(21, 720, "白鹭", "一庭"), CLASH_NONE);
     check_clash(nine, slot_at(22, 540, "白鹭", "一庭"), CLASH_NONE);
     check_clash(nine, slot_at(21, 600, "白鹭", "网上开庭"), CLASH_NONE);
@@ -39,7 +40,7 @@ static void one_room_is_one_place_and_two_rooms_are_two(void **state)
 static void what_is_not_known_is_not_taken_for_safe(void **state)
 {
     (void)state;
-    check_clash(slot_at(21, 540, "", ""), slot_at(21, 630, "", ""), CLASH_TOO_FAR);
+    check_clash(slot_at(21, 540, "", ""), slot_at(21, 630, "", ""), CLASH_NO_TIME_TO_TRAVEL);
     check_clash(slot_at(21, 540, "青棠", ""), slot_at(21, 540, "青棠", ""), CLASH_SAME_TIME);
     check_clash(slot_at(21, HEARING_NO_HOUR, "青棠", ""), slot_at(21, 900, "白鹭", ""),
                 CLASH_UNSURE);

@@ -1,16 +1,16 @@
 /* What forms can say, each on the same suit: the language that data/forms/texts.txt describes. */
-#include "litigation/document_from_template.h"
+#include "litigation/court_document_generator.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 
 #include "check.h"
-#include "litigation/suit_read.h"
+#include "litigation/suit_json_reader.h"
 
-static struct buf          json;
-static struct arena        arena;
-static struct suit_defects defects = {.arena = &arena};
-static struct suit_facts   suit;
+static struct buf                    json;
+static struct arena                  arena;
+static struct suit_document_problems defects = {.arena = &arena};
+static struct suit_facts             suit;
 
 /* A firm with two joint guarantors, the second one up to 600,000; matured early on 2026-10-12. */
 static int read_suit(const char *folder)
@@ -21,8 +21,8 @@ static int read_suit(const char *folder)
     if (f == NULL || buf_reserve(&json, 100000) != GZ_OK) return 1;
     json.n = fread(json.p, 1, 100000, f);
     fclose(f);
-    arena = (struct arena){malloc(suit_arena_size(json.n)), 0, suit_arena_size(json.n)};
-    return suit_read(buf_bytes(&json), &defects, &suit) != GZ_OK || defects.n > 0;
+    arena = (struct arena){malloc(suit_json_arena_size(json.n)), 0, suit_json_arena_size(json.n)};
+    return suit_read_from_json(buf_bytes(&json), &defects, &suit) != GZ_OK || defects.n > 0;
 }
 
 static enum gz_err make(const char *text, struct buf *out, struct template_error *fault)
@@ -90,7 +90,7 @@ static void what_forms_say(void **state)
         DEFER(buf_fini) struct buf out = {0};
         struct template_error      fault = {0};
         const enum gz_err          e = make(samples[i].form, &out, &fault);
-        if (e != GZ_OK) fail_msg("%s: %s", samples[i].what, fault.words);
+        if (e != GZ_OK) fail_msg("%s: %s", samples[i].what, fault.message);
         assert_ok(buf_add_byte(&out, 0));
         out.p[out.n - 2] = 0; /* the last line end */
         if (strcmp((const char *)out.p, samples[i].want) != 0)
@@ -132,9 +132,10 @@ static void what_is_wrong_with_a_form(void **state)
         DEFER(buf_fini) struct buf out = {0};
         struct template_error      f = {0};
         if (make(wrongs[i].form, &out, &f) != GZ_MALFORMED) fail_msg("%s", wrongs[i].form);
-        assert_non_null(f.words);
-        if (f.line != wrongs[i].line || !bytes_eq(f.what, bytes_str(wrongs[i].what)))
-            fail_msg("%s: line %zu, %.*s", wrongs[i].form, f.line, (int)f.what.n, f.what.p);
+        assert_non_null(f.message);
+        if (f.line != wrongs[i].line || !bytes_eq(f.offending_text, bytes_str(wrongs[i].what)))
+            fail_msg("%s: line %zu, %.*s", wrongs[i].form, f.line, (int)f.offending_text.n,
+                     f.offending_text.p);
     }
 }
 
@@ -159,8 +160,8 @@ static void built_in_forms(void **state)
         assert_ok(document_template_load(all[i].kind, bytes_str(all[i].version), none, &arena,
                                          &form, &f));
         if (document_template_check(&form, &arena, &f) != GZ_OK)
-            fail_msg("%s line %zu: %s: %.*s", all[i].version, f.line, f.words, (int)f.what.n,
-                     f.what.p);
+            fail_msg("%s line %zu: %s: %.*s", all[i].version, f.line, f.message,
+                     (int)f.offending_text.n, f.offending_text.p);
     }
     struct template_error f = {0};
     assert_err(document_template_load(PAPER_COMPLAINT, BYTES_LIT("1999"), none, &arena, &form, &f),

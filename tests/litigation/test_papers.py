@@ -434,7 +434,7 @@ def own_sentences():
 
 def described():
     """docs/dev/documents.md names every member that a suit can have and a form can use."""
-    table = (ROOT / "src/litigation/suit_field_tables.c").read_text(encoding="utf-8")
+    table = (ROOT / "src/litigation/suit_field_schema_tables.c").read_text(encoding="utf-8")
     page = (ROOT / "docs/dev/documents.md").read_text(encoding="utf-8")
     page = page.partition("### The suit object")[2].partition("### Layout")[0]
     own = table[:table.index("the result ---")] + table[table.index("the suit ---"):]

@@ -1,4 +1,4 @@
-#include "litigation/personal_document.h"
+#include "litigation/personal_document_owner.h"
 
 #include "check.h"
 
@@ -7,7 +7,7 @@
 static enum personal_document_owner owner_for(const char                         *number,
                                               struct personal_document_attributes r)
 {
-    const struct document_reader_identity reader = {bytes_str(number),
+    const struct document_viewer_identity reader = {bytes_str(number),
                                                     {BYTES_LIT("罗春燕"), BYTES_LIT("恒润五金店")}};
     return personal_document_owner_of(&r, &reader);
 }
@@ -17,11 +17,11 @@ static void an_authorisation_is_its_subjects(void **state)
     struct personal_document_attributes r = {BYTES_LIT("consent.grant"),
                                              .subject_name = BYTES_LIT("恒润五金店")};
     (void)state;
-    assert_int_equal(owner_for(HERS, r), PERSONAL_READER);
+    assert_int_equal(owner_for(HERS, r), PERSONAL_OF_VIEWER);
     r.subject_name = BYTES_LIT("宋海涛");
-    assert_int_equal(owner_for(HERS, r), PERSONAL_ANOTHER);
+    assert_int_equal(owner_for(HERS, r), PERSONAL_OF_OTHER);
     r.subject_name = BYTES_LIT("");
-    assert_int_equal(owner_for(HERS, r), PERSONAL_UNNAMED);
+    assert_int_equal(owner_for(HERS, r), PERSONAL_OWNER_UNKNOWN);
 }
 
 static void a_number_counts_before_a_name(void **state)
@@ -30,9 +30,9 @@ static void a_number_counts_before_a_name(void **state)
         BYTES_LIT("identity.check"), .subject_name = BYTES_LIT("罗春燕"),
         .subject_number = BYTES_LIT("37999919800101001x")};
     (void)state;
-    assert_int_equal(owner_for(HERS, r), PERSONAL_READER);
-    assert_int_equal(owner_for("379999198501010012", r), PERSONAL_ANOTHER);
-    assert_int_equal(owner_for("", r), PERSONAL_READER);
+    assert_int_equal(owner_for(HERS, r), PERSONAL_OF_VIEWER);
+    assert_int_equal(owner_for("379999198501010012", r), PERSONAL_OF_OTHER);
+    assert_int_equal(owner_for("", r), PERSONAL_OF_VIEWER);
 }
 
 static void a_licence_and_a_contract_are_nobodys(void **state)
@@ -40,12 +40,12 @@ static void a_licence_and_a_contract_are_nobodys(void **state)
     struct personal_document_attributes r = {BYTES_LIT("case.exhibit"),
                                              .title = BYTES_LIT("营业执照或身份证")};
     (void)state;
-    assert_int_equal(owner_for(HERS, r), PERSONAL_UNNAMED);
+    assert_int_equal(owner_for(HERS, r), PERSONAL_OWNER_UNKNOWN);
     r.listed_as = BYTES_LIT("营业执照");
-    assert_int_equal(owner_for(HERS, r), PERSONAL_NOBODY);
+    assert_int_equal(owner_for(HERS, r), PERSONAL_NOT_PERSONAL);
     r = (struct personal_document_attributes){BYTES_LIT("loan.contract"),
                                               .subject_name = BYTES_LIT("宋海涛")};
-    assert_int_equal(owner_for(HERS, r), PERSONAL_NOBODY);
+    assert_int_equal(owner_for(HERS, r), PERSONAL_NOT_PERSONAL);
 }
 
 int main(void)

@@ -1,5 +1,5 @@
 /* A repayment that is both recorded and typed is deducted once. */
-#include "litigation/recorded_repayment.h"
+#include "litigation/recorded_repayment_merge.h"
 
 #include "check.h"
 
@@ -23,10 +23,10 @@ static struct claim_payment paid_on(int day, int64_t yuan)
 }
 
 static void record_repayment(int day, int64_t yuan, enum repayment_relation_to_claim kind,
-                             enum repayment_ruling ruling)
+                             enum judge_ruling_on_repayment ruling)
 {
     rows[recorded.n++] =
-        (struct recorded_repayment){.paid = paid_on(day, yuan), .kind = kind, .ruling = ruling};
+        (struct recorded_repayment){.paid = paid_on(day, yuan), .relation = kind, .ruling = ruling};
 }
 
 static void type_repayment(int day, int64_t yuan)
@@ -37,7 +37,7 @@ static void type_repayment(int day, int64_t yuan)
 static int64_t deducted_yuan(void)
 {
     int64_t sum = 0;
-    merge_repayments_into_findings(&recorded, &facts);
+    repayments_merge_into_judge_findings(&recorded, &facts);
     for (size_t i = 0; i < facts.repayments_n; i++) sum += money_fen(facts.repayments[i].amount);
     return sum / 100;
 }
@@ -46,7 +46,7 @@ static void only_adopted_records_are_added(void **state)
 {
     (void)state;
     record_repayment(1, 1, REPAYMENT_OMITTED, REPAYMENT_COUNTED);
-    record_repayment(2, 20, REPAYMENT_LATER, REPAYMENT_OPEN);
+    record_repayment(2, 20, REPAYMENT_LATER, REPAYMENT_UNDECIDED);
     record_repayment(3, 300, REPAYMENT_LATER, REPAYMENT_DECLINED);
     record_repayment(4, 4000, REPAYMENT_LATER, REPAYMENT_ADOPTED);
     type_repayment(4, 50000);
@@ -57,24 +57,25 @@ static void only_adopted_records_are_added(void **state)
 
 static void a_typed_record_counts_once_whatever_its_ruling(void **state)
 {
-    for (enum repayment_ruling ruling = REPAYMENT_OPEN; ruling <= REPAYMENT_DECLINED; ruling++) {
+    for (enum judge_ruling_on_repayment ruling = REPAYMENT_UNDECIDED; ruling <= REPAYMENT_DECLINED;
+         ruling++) {
         clear_case(state);
         record_repayment(16, 20000, REPAYMENT_LATER, ruling);
         type_repayment(16, 20000);
         assert_int_equal(deducted_yuan(), ruling == REPAYMENT_COUNTED ? 0 : 20000);
-        assert_true(rows->is_typed && rows->ruling != REPAYMENT_OPEN);
+        assert_true(rows->is_entered_by_judge && rows->ruling != REPAYMENT_UNDECIDED);
     }
 }
 
 static void two_equal_payments_stay_two(void **state)
 {
-    record_repayment(16, 500, REPAYMENT_CITED, REPAYMENT_COUNTED);
+    record_repayment(16, 500, REPAYMENT_IN_COMPLAINT, REPAYMENT_COUNTED);
     type_repayment(16, 500);
     type_repayment(16, 500);
     assert_int_equal(deducted_yuan(), 500);
     clear_case(state);
-    record_repayment(16, 500, REPAYMENT_CITED, REPAYMENT_COUNTED);
-    record_repayment(16, 500, REPAYMENT_OMITTED, REPAYMENT_OPEN);
+    record_repayment(16, 500, REPAYMENT_IN_COMPLAINT, REPAYMENT_COUNTED);
+    record_repayment(16, 500, REPAYMENT_OMITTED, REPAYMENT_UNDECIDED);
     type_repayment(16, 500);
     assert_int_equal(deducted_yuan(), 500);
 }
@@ -82,7 +83,7 @@ static void two_equal_payments_stay_two(void **state)
 static void a_payment_in_parts_is_the_same_payment(void **state)
 {
     record_repayment(16, 15000, REPAYMENT_LATER, REPAYMENT_ADOPTED);
-    record_repayment(16, 5000, REPAYMENT_LATER, REPAYMENT_OPEN);
+    record_repayment(16, 5000, REPAYMENT_LATER, REPAYMENT_UNDECIDED);
     type_repayment(16, 20000);
     assert_true(recorded_repayments_contain(&recorded, paid_on(16, 20000)));
     assert_false(recorded_repayments_contain(&recorded, paid_on(17, 5000)));
@@ -100,7 +101,7 @@ static void one_beyond_the_limit_is_open_again(void **state)
     (void)state;
     while (recorded.n < ROWS_MAX) record_repayment(16, 1, REPAYMENT_LATER, REPAYMENT_ADOPTED);
     assert_int_equal(deducted_yuan(), FOUND_REPAYMENTS_MAX);
-    assert_int_equal(rows[ROWS_MAX - 1].ruling, REPAYMENT_OPEN);
+    assert_int_equal(rows[ROWS_MAX - 1].ruling, REPAYMENT_UNDECIDED);
 }
 
 int main(void)

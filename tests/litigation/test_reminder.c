@@ -1,6 +1,6 @@
 /* Who is told of a last day, when, and in which words. The days are of 2026: 14 September is a
  * Monday, and 1 to 7 October rest. */
-#include "litigation/reminder_text.h"
+#include "litigation/deadline_reminder_text.h"
 
 #include <stdio.h>
 
@@ -24,31 +24,30 @@ static struct reminder_time_settings clock_at(int64_t now_s)
     return (struct reminder_time_settings){now_s, 9 * 60, 14 * 60};
 }
 
-static struct deadline_to_remind_of duty_until(int month, int day, enum reminder_urgency level)
+static struct reminder_deadline duty_until(int month, int day, enum reminder_urgency level)
 {
-    return (struct deadline_to_remind_of){
-        .last = {2026, month, day}, .level = level, .owner = OWNER};
+    return (struct reminder_deadline){
+        .due_on = {2026, month, day}, .urgency = level, .responsible_account = OWNER};
 }
 
 /* Plays each minute of so many days, and compares who is told when. */
-static void assert_told(struct deadline_to_remind_of d, const char *from, int days,
-                        const char *wanted)
+static void assert_told(struct reminder_deadline d, const char *from, int days, const char *wanted)
 {
     static const char *const  names[READERS] = {"chat", "owner", "colleague", "reviewer"};
     struct reminder_recipient readers[READERS] = {
-        {0}, {OWNER, .drafts = true}, {2, .drafts = true}, {3, .reviews = true}};
+        {0}, {OWNER, .can_draft = true}, {2, .can_draft = true}, {3, .can_review = true}};
     DEFER(buf_fini) struct buf trace = {0};
     const int64_t              first_s = seconds_at(from);
     for (int64_t s = first_s; s < first_s + (int64_t)days * DAY_S; s += MINUTE_S) {
         const struct reminder_time_settings c = clock_at(s);
         char                                text[TIME_TEXT_SIZE];
         const size_t                        before = trace.n;
-        if (reminder_reason_of(&d, c) == REMINDER_NONE) continue;
-        d.unseen_s = reminder_unseen_since(&d, c);
+        if (reminder_reason_for_deadline(&d, c) == REMINDER_NONE) continue;
+        d.unseen_since_s = reminder_time_since_deadline_unseen(&d, c);
         time_encode((struct time){s, 0}, BEIJING_MINUTES, text);
         for (size_t i = 0; i < READERS; i++) {
-            if (reminder_timing_of(&d, &readers[i], c) != REMINDER_NOW) continue;
-            readers[i].told_s = readers[i].message_s = s;
+            if (reminder_decide_when_to_send(&d, &readers[i], c) != REMINDER_NOW) continue;
+            readers[i].reminded_at_s = readers[i].last_message_at_s = s;
             if (trace.n == before) assert_ok(buf_addf(&trace, "%.5s %.5s", text + 5, text + 11));
             assert_ok(buf_add_all(&trace, " ", names[i]));
         }
@@ -73,36 +72,36 @@ static void the_unseen_is_told_daily_and_then_to_reviewers(void **state)
 
 static void what_nobody_has_goes_to_all_who_draft(void **state)
 {
-    struct deadline_to_remind_of d = duty_until(10, 13, REMINDER_YELLOW);
+    struct reminder_deadline d = duty_until(10, 13, REMINDER_YELLOW);
     (void)state;
-    d.owner = 0;
+    d.responsible_account = 0;
     assert_told(d, "09-14 00:00", 1, "09-14 09:00 chat owner colleague\n");
 }
 
 static void a_look_silences_all_but_the_last_afternoon(void **state)
 {
-    struct deadline_to_remind_of d = duty_until(9, 16, REMINDER_RED);
+    struct reminder_deadline d = duty_until(9, 16, REMINDER_RED);
     (void)state;
-    d.has_looked = true;
+    d.is_seen_by_staff = true;
     assert_told(d, "09-14 00:00", 5, "09-16 14:00 chat owner reviewer\n");
-    d.minute = 9 * 60 + 30; /* the hearing is over by then */
+    d.hearing_start_minute = 9 * 60 + 30; /* the hearing is over by then */
     assert_told(d, "09-14 00:00", 5, "");
-    d.minute = 15 * 60;
+    d.hearing_start_minute = 15 * 60;
     assert_told(d, "09-14 00:00", 5, "09-16 14:00 chat owner reviewer\n");
-    d = (struct deadline_to_remind_of){d.last, REMINDER_YELLOW, .is_held = true,
-                                       .has_looked = true};
+    d = (struct reminder_deadline){d.due_on, REMINDER_YELLOW, .is_preserved_by_suit = true,
+                                   .is_seen_by_staff = true};
     assert_told(d, "09-14 00:00", 5, "");
 }
 
 static void a_day_behind_rest_days_is_told_before_them(void **state)
 {
-    struct deadline_to_remind_of d = duty_until(10, 8, REMINDER_YELLOW);
+    struct reminder_deadline d = duty_until(10, 8, REMINDER_YELLOW);
     (void)state;
-    d.has_looked = true;
+    d.is_seen_by_staff = true;
     assert_told(d, "09-28 00:00", 10, "09-30 09:00 chat owner\n");
-    d.last.day = 9;
+    d.due_on.day = 9;
     assert_told(d, "09-28 00:00", 10, "");
-    d.last.day = 3;
+    d.due_on.day = 3;
     assert_told(d, "09-28 00:00", 10,
                 "09-30 09:00 chat owner\n09-30 14:00 chat owner reviewer\n"
                 "10-03 14:00 chat owner reviewer\n");
@@ -129,27 +128,28 @@ static void what_comes_behind_a_message_waits_by_its_level(void **state)
     } cases[] = {{REMINDER_RED, "09-14 09:14", "09-14 09:15"},
                  {REMINDER_ORANGE, "09-14 12:59", "09-14 13:00"},
                  {REMINDER_YELLOW, "09-14 17:59", "09-15 09:00"}};
-    const struct reminder_recipient r = {OWNER, .message_s = seconds_at("09-14 09:00")};
+    const struct reminder_recipient r = {OWNER, .last_message_at_s = seconds_at("09-14 09:00")};
     (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
-        const struct deadline_to_remind_of d = duty_until(9, 16, cases[i].level);
-        assert_int_equal(reminder_timing_of(&d, &r, clock_at(seconds_at(cases[i].along))),
-                         REMINDER_ALONG);
-        assert_int_equal(reminder_timing_of(&d, &r, clock_at(seconds_at(cases[i].now))),
+        const struct reminder_deadline d = duty_until(9, 16, cases[i].level);
+        assert_int_equal(reminder_decide_when_to_send(&d, &r, clock_at(seconds_at(cases[i].along))),
+                         REMINDER_WITH_NEXT_MESSAGE);
+        assert_int_equal(reminder_decide_when_to_send(&d, &r, clock_at(seconds_at(cases[i].now))),
                          REMINDER_NOW);
     }
 }
 
 static void assert_digest(size_t size_max, const char *wanted)
 {
-    struct reminder_line lines[] = {
+    struct reminder_message_deadline lines[] = {
         {"c", "", "guarantee", "保证期间", {2026, 10, 20}, REMINDER_UNSEEN, false, NULL},
         {"a", "", "limitation", "诉讼时效", {2026, 9, 1}, REMINDER_UNSEEN, false, NULL},
-        {"d", "S-2", "appeal", "上诉", {2026, 10, 8}, REMINDER_EVE, false, NULL},
+        {"d", "S-2", "appeal", "上诉", {2026, 10, 8}, REMINDER_BEFORE_DAYS_OFF, false, NULL},
         {"b", "S-1", "fee", "缴费", {2026, 9, 30}, REMINDER_LAST_CALL, false, NULL}};
-    const struct reminder_digest d = {"https://b", {2026, 9, 30}, lines, COUNT_OF(lines), size_max};
-    DEFER(buf_fini) struct buf   subject = {0}, text = {0};
-    assert_ok(reminder_digest_write(&d, &subject, &text));
+    const struct deadline_reminder_message d = {
+        "https://b", {2026, 9, 30}, lines, COUNT_OF(lines), size_max};
+    DEFER(buf_fini) struct buf subject = {0}, text = {0};
+    assert_ok(reminder_message_write(&d, &subject, &text));
     assert_true(text.n <= size_max && bytes_starts(buf_bytes(&text), buf_bytes(&subject)));
     assert_ok(buf_add_byte(&text, 0));
     assert_string_equal((const char *)text.p, wanted);

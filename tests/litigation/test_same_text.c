@@ -29,8 +29,8 @@ static void an_address_without_its_province_is_the_end_of_it(void **state)
 static void a_character_that_old_systems_lack_is_asked_about(void **state)
 {
     (void)state;
-    assert_texts("青棠区𠮷祥面馆", "青棠区吉祥面馆", TEXTS_RARE);
-    assert_texts("金䶮理发店", "金?理发店", TEXTS_RARE);
+    assert_texts("青棠区𠮷祥面馆", "青棠区吉祥面馆", TEXTS_SAME_BUT_RARE_CHARS);
+    assert_texts("金䶮理发店", "金?理发店", TEXTS_SAME_BUT_RARE_CHARS);
     assert_texts("青棠区吉祥面馆", "青棠区𠮷祥面馆", TEXTS_DIFFER); /* ours has no such one */
     assert_texts("𠮷祥面馆", "吉祥饭馆", TEXTS_DIFFER);
     assert_texts("𠮷祥", "吉祥面馆", TEXTS_DIFFER);

@@ -1,26 +1,27 @@
 /* A suit's JSON as facts: what follows from the examples, and what is no suit at all. */
-#include "litigation/suit_read.h"
+#include "litigation/suit_json_reader.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 
 #include "check.h"
-#include "litigation/suit_claim.h"
+#include "litigation/suit_claim_amounts.h"
 
 static const char *folder;
 
 struct opened {
-    struct buf          json;
-    struct arena        arena;
-    struct suit_defects defects;
-    struct suit_facts   suit;
+    struct buf                    json;
+    struct arena                  arena;
+    struct suit_document_problems defects;
+    struct suit_facts             suit;
 };
 
 static enum gz_err read_json(struct opened *o)
 {
-    o->arena = (struct arena){malloc(suit_arena_size(o->json.n)), 0, suit_arena_size(o->json.n)};
+    o->arena =
+        (struct arena){malloc(suit_json_arena_size(o->json.n)), 0, suit_json_arena_size(o->json.n)};
     o->defects.arena = &o->arena;
-    return suit_read(buf_bytes(&o->json), &o->defects, &o->suit);
+    return suit_read_from_json(buf_bytes(&o->json), &o->defects, &o->suit);
 }
 
 static const struct suit_derived *open_example(const char *name, struct opened *o)
@@ -72,7 +73,7 @@ static void a_shop_without_a_name(void **state)
     const struct suit_party *p = o.suit.defendants.first;
     (void)state;
     assert_true(p->is_person && bytes_eq(p->name, BYTES_LIT("谢桂英")));
-    assert_true(bytes_eq(p->id_number, p->keeper->id_number));
+    assert_true(bytes_eq(p->id_number, p->shop_operator->id_number));
 }
 
 static void notes_of_two_rates(void **state)
@@ -107,7 +108,7 @@ static void what_is_no_suit(void **state)
     DEFER(opened_fini) struct opened o = {0};
     assert_ok(buf_add_str(&o.json, "{}"));
     assert_ok(read_json(&o));
-    assert_true(o.defects.n > 10 && o.defects.stops == o.defects.n && o.suit.derived == NULL);
+    assert_true(o.defects.n > 10 && o.defects.blocking_n == o.defects.n && o.suit.derived == NULL);
 }
 
 int main(int argc, char **argv)

@@ -1,6 +1,6 @@
 /* Periods end on working days, and a year without its calendar says so. */
 #include "base/beijing.h"
-#include "litigation/working_day.h"
+#include "litigation/working_day_calendar.h"
 
 #include <stdio.h>
 
@@ -14,7 +14,7 @@ static struct date day(const char *text)
 }
 
 /* "2026-12-28", with " ?" where it is provisional. */
-static const char *text_of(struct working_day w)
+static const char *text_of(struct working_day_date w)
 {
     static char out[DATE_TEXT_SIZE + 2];
     char        date[DATE_TEXT_SIZE];
@@ -45,8 +45,9 @@ static void a_period_ends_on_a_working_day(void **state)
     };
     (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++)
-        assert_string_equal(text_of(period_end_on_working_day(day(cases[i].from), cases[i].days)),
-                            cases[i].last);
+        assert_string_equal(
+            text_of(period_end_moved_to_working_day(day(cases[i].from), cases[i].days)),
+            cases[i].last);
     assert_string_equal(text_of(first_working_day_on_or_after(day("2026-12-21"))), "2026-12-21");
     assert_string_equal(text_of(first_working_day_on_or_after(day("2026-12-26"))), "2026-12-28");
 }

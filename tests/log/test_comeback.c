@@ -57,7 +57,7 @@ static void a_store_that_has_all_asks_nobody(void **state)
     assert_false(asks_after_store(1, 1, false)); /* a new bank */
     assert_false(asks_after_store(7, 7, false));
     assert_false(asks_after_store(7, 8, false)); /* one is on its way */
-    assert_err(comeback_confirm_old_copy_stopped(folder, NOW), GZ_MISSING);
+    assert_err(comeback_confirm_old_instance_stopped(folder, NOW), GZ_MISSING);
 }
 
 static void a_log_that_was_behind_asks_until_a_person_answers(void **state)
@@ -66,11 +66,12 @@ static void a_log_that_was_behind_asks_until_a_person_answers(void **state)
     assert_true(asks_after_log(5, NOW));
     assert_true(asks_after_store(7, 7, false)); /* now it has all, and looks as ever */
     assert_true(asks_after_store(7, 7, true));
-    assert_ok(comeback_confirm_old_copy_stopped(folder, LATER));
+    assert_ok(comeback_confirm_old_instance_stopped(folder, LATER));
     assert_false(asks());
-    assert_err(comeback_confirm_old_copy_stopped(folder, LATER), GZ_CONFLICT);
+    assert_err(comeback_confirm_old_instance_stopped(folder, LATER), GZ_CONFLICT);
     assert_false(asks_after_store(7, 7, false));
-    assert_err(comeback_confirm_old_copy_stopped(folder, LATER), GZ_MISSING); /* it is used up */
+    assert_err(comeback_confirm_old_instance_stopped(folder, LATER),
+               GZ_MISSING); /* it is used up */
     assert_true(asks_after_log(6, NOW));
 }
 
@@ -97,7 +98,7 @@ static void a_confirmation_holds_until_all_is_taken_over(void **state)
 {
     (void)state;
     assert_true(asks_after_store(7, 5, false));
-    assert_ok(comeback_confirm_old_copy_stopped(folder, NOW));
+    assert_ok(comeback_confirm_old_instance_stopped(folder, NOW));
     assert_false(asks_after_log(9, NOW - 60)); /* what the old one did before it went off */
     assert_false(asks_after_store(9, 5, false));
     assert_false(asks_after_store(9, 5, false));
@@ -108,7 +109,7 @@ static void a_confirmation_holds_until_all_is_taken_over(void **state)
 static void confirm_and_look(void)
 {
     assert_true(asks_after_store(7, 5, false));
-    assert_ok(comeback_confirm_old_copy_stopped(folder, NOW));
+    assert_ok(comeback_confirm_old_instance_stopped(folder, NOW));
     assert_false(asks_after_store(7, 5, false));
 }
 
@@ -117,12 +118,12 @@ static void a_confirmation_does_not_hold_for_another_copy(void **state)
     (void)state;
     confirm_and_look();
     assert_true(asks_after_store(8, 5, false)); /* the chain has gone on in our name */
-    assert_ok(comeback_confirm_old_copy_stopped(folder, NOW));
+    assert_ok(comeback_confirm_old_instance_stopped(folder, NOW));
     assert_false(asks_after_store(8, 5, false));
     assert_true(asks_after_store(8, 4, false)); /* an older database */
-    assert_ok(comeback_confirm_old_copy_stopped(folder, NOW));
+    assert_ok(comeback_confirm_old_instance_stopped(folder, NOW));
     assert_true(asks_after_log(9, LATER)); /* cosigned after the old one was said to be off */
-    assert_ok(comeback_confirm_old_copy_stopped(folder, LATER));
+    assert_ok(comeback_confirm_old_instance_stopped(folder, LATER));
     assert_false(asks_after_store(8, 4, false));
     assert_true(asks_after_log(9, NOW)); /* it had all, so this is a copy of that state */
 }
@@ -135,7 +136,7 @@ static void a_damaged_file_asks(void **state)
     (void)snprintf(path, sizeof path, "%s/comeback", folder);
     assert_int_equal(truncate(path, 20), 0);
     assert_true(asks());
-    assert_ok(comeback_confirm_old_copy_stopped(folder, NOW));
+    assert_ok(comeback_confirm_old_instance_stopped(folder, NOW));
     assert_false(asks());
 }
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "check.h"
-#include "robot/flow.h"
+#include "robot/flow_definition.h"
 
 #define FLOW_HEAD "流程: 试\n系统: 台账\n"
 
@@ -13,7 +13,7 @@ static inline struct flow *flow_of(const char *text)
 {
     struct flow *f = NULL;
     struct buf   why = {0};
-    if (flow_new("t.yaml", bytes_str(text), &f, &why) != GZ_OK)
+    if (flow_parse_yaml("t.yaml", bytes_str(text), &f, &why) != GZ_OK)
         fail_msg("%.*s", (int)why.n, (const char *)why.p);
     buf_fini(&why);
     return f;

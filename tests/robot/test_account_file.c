@@ -1,4 +1,4 @@
-#include "robot/account_file.h"
+#include "robot/robot_account_file.h"
 
 #include "check.h"
 #include "host/json_ref.h"

@@ -1,6 +1,6 @@
 /* What a site hands out: names in GBK, names that climb out of the folder, more than there is room
  * for. */
-#include "robot/download.h"
+#include "robot/download_unpacking.h"
 
 #include <errno.h>
 #include <zip.h>

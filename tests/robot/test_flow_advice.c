@@ -21,7 +21,7 @@ static void the_shipped_flows_need_none(void **state)
         DEFER(buf_fini) struct buf    out = {0};
         const char                   *path = built_in_flows[i].name;
         if (strstr(path, "words") != NULL || strstr(path, "terms") != NULL) continue;
-        assert_ok(flow_new(path, built_in_flows[i].content, &f, &out));
+        assert_ok(flow_parse_yaml(path, built_in_flows[i].content, &f, &out));
         assert_ok(flow_lint_warnings(f, &out));
         if (out.n > 0) fail_msg("%.*s", (int)out.n, (const char *)out.p);
     }

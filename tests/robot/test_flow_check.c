@@ -5,7 +5,7 @@ static void says(const char *text, const char *wanted)
 {
     DEFER(flow_free) struct flow *f = NULL;
     DEFER(buf_fini) struct buf    why = {0};
-    assert_err(flow_new("t.yaml", bytes_str(text), &f, &why), GZ_MALFORMED);
+    assert_err(flow_parse_yaml("t.yaml", bytes_str(text), &f, &why), GZ_MALFORMED);
     assert_null(f);
     assert_ok(buf_add_byte(&why, 0));
     assert_string_equal((const char *)why.p, wanted);
@@ -19,7 +19,7 @@ static void a_sound_flow_is_taken(void **state)
         flow_of(FLOW_HEAD "用途: 采集\n人工分钟: 12\n参数: [号]\n结果: [表]\n"
                           "步骤:\n- 填写: {合同编号: '${号}'}\n- 读表: [甲]\n  存为: 表\n");
     assert_int_equal(f->steps->count, 2);
-    assert_int_equal(f->minutes, 12);
+    assert_int_equal(f->manual_work_minutes, 12);
     assert_int_equal(f->purpose, FLOW_COLLECT);
 }
 

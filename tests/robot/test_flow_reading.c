@@ -1,5 +1,5 @@
 /* Who is named in what a robot types must not stand in its pictures. */
-#include "robot/flow_page_values.h"
+#include "robot/flow_page_value_extraction.h"
 
 #include "flow_fixture.h"
 #include "host/json_ref.h"
@@ -15,7 +15,7 @@ static void people_in_an_application_are_covered(void **state)
                 "\"被告住所\":\"云汀市建设路283号\"},{\"被告负责人\":\"李宁\"}]}}");
     DEFER(json_unref)
     json_t            *wanted = json_of("[\"王思远\",\"云汀市建设路283号\",\"李宁\"]");
-    struct flow_runner p = {.names = names};
+    struct flow_runner p = {.texts_to_mask = names};
     collect_personal_data_to_mask(&p, BYTES_LIT(""), typed);
     assert_true(json_equal(names, wanted));
 }

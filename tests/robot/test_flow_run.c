@@ -2,27 +2,27 @@
 #include "base/buf.h"
 #include "flow_fixture.h"
 #include "host/json_ref.h"
-#include "robot/flow_run.h"
+#include "robot/flow_interpreter.h"
 
 enum { ACTS_MAX = 60 };
 
 struct play {
-    struct flow     *f;
-    struct flow_run *run;
-    json_t          *vars;
-    struct buf       said; /* a line an act */
+    struct flow             *f;
+    struct flow_interpreter *run;
+    json_t                  *vars;
+    struct buf               said; /* a line an act */
 };
 
 static struct play begin(const char *text, const char *vars, const json_t *saved)
 {
     struct play p = {.f = flow_of(text), .vars = json_of(vars)};
-    assert_ok(flow_run_new(p.f, p.f->steps, p.vars, saved, &p.run));
+    assert_ok(flow_interpreter_new(p.f, p.f->steps, p.vars, saved, &p.run));
     return p;
 }
 
 static void end(struct play *p)
 {
-    flow_run_free(&p->run);
+    flow_interpreter_free(&p->run);
     flow_free(&p->f);
     json_decref(p->vars);
     buf_fini(&p->said);
@@ -36,8 +36,8 @@ static void write_act(struct play *p, const struct flow_action *act, enum flow_r
         assert_ok(buf_addf(&p->said, "%s\n", moves[move]));
     else
         assert_ok(buf_addf(&p->said, "%u %s %s%s\n", act->line,
-                           flow_verb_definition(act->verb)->word, argument == NULL ? "" : argument,
-                           moves[move]));
+                           flow_verb_definition(act->verb)->keyword,
+                           argument == NULL ? "" : argument, moves[move]));
     free(argument);
 }
 
@@ -51,12 +51,12 @@ static enum gz_err go_on(struct play *p, const char *answers)
         DEFER(flow_action_fini) struct flow_action act = {.verb = VERB_END};
         DEFER(buf_fini) struct buf                 why = {0};
         enum flow_run_status                       move;
-        const enum gz_err e = flow_run_step(p->run, given, &act, &move, &why);
+        const enum gz_err e = flow_interpreter_next_action(p->run, given, &act, &move, &why);
         if (why.n > 0) assert_ok(buf_addf(&p->said, "%.*s ", (int)why.n, (const char *)why.p));
         if (e != GZ_OK) return e;
         if (act.argument == NULL) act.verb = VERB_END;
         write_act(p, &act, move);
-        if (move != FLOW_ACTS || i >= json_array_size(list)) return GZ_OK;
+        if (move != FLOW_ACTION_DUE || i >= json_array_size(list)) return GZ_OK;
         given = json_incref(json_array_get(list, i));
     }
     fail_msg("it never ends");
@@ -173,7 +173,7 @@ static void it_begins_again_at_the_last_safe_point(void **state)
     DEFER(end) struct play p = begin(safe_points, "{}", NULL);
     assert_ok(go_on(&p, "[null,null]"));
     check_said(&p, "5 点击 \"一\"\n6 安全点 \"中间\"\n8 点击 \"二2\"\n");
-    flow_run_restart(p.run);
+    flow_rewind_to_checkpoint(p.run);
     assert_string_equal(json_string_value(json_object_get(p.vars, "甲")), "1");
     assert_ok(go_on(&p, "[null,null]"));
     check_said(&p, "8 点击 \"二2\"\n9 点击 \"三\"\n（做完）\n");
@@ -184,7 +184,7 @@ static void another_run_goes_on_where_one_was_killed(void **state)
     (void)state;
     DEFER(end) struct play p = begin(safe_points, "{\"账号\":{\"密码\":\"x\"},\"会话\":{}}", NULL);
     assert_ok(go_on(&p, "[null,null]"));
-    DEFER(json_unref) json_t *saved = flow_run_resumable_state(p.run);
+    DEFER(json_unref) json_t *saved = flow_interpreter_resume_state(p.run);
     char                     *text = json_dumps(saved, 0);
     assert_null(strstr(text, "密码")); /* what is kept has no secret */
     free(text);
@@ -202,7 +202,7 @@ static void a_run_that_goes_on_has_its_own_parameters(void **state)
                   "- 上传: ${材料}\n- 点击: '${甲}'\n";
     DEFER(end) struct play p = begin(upload, "{\"材料\":{\"诉状\":[\"/1/a.pdf\"]}}", NULL);
     assert_ok(go_on(&p, "[null]"));
-    DEFER(json_unref) json_t *saved = flow_run_resumable_state(p.run);
+    DEFER(json_unref) json_t *saved = flow_interpreter_resume_state(p.run);
     DEFER(end) struct play next = begin(upload, "{\"材料\":{\"诉状\":[\"/2/b.pdf\"]}}", saved);
     assert_ok(go_on(&next, "[null]"));
     check_said(&next, "7 上传 {\"诉状\":[\"/2/b.pdf\"]}\n8 点击 \"1\"\n");
@@ -234,10 +234,10 @@ static void what_was_not_admitted_was_not_begun(void **state)
     DEFER(flow_action_fini)
     struct flow_action act = {.verb = VERB_ONCE, .argument = json_string("提交")};
     assert_ok(go_on(&p, "[{},null]"));
-    DEFER(json_unref) json_t *before = flow_run_resumable_state(p.run);
+    DEFER(json_unref) json_t *before = flow_interpreter_resume_state(p.run);
     assert_int_equal(json_object_size(json_object_get(before, "begun")), 1);
-    flow_run_cancel_once_only_step(p.run, &act);
-    DEFER(json_unref) json_t *after = flow_run_resumable_state(p.run);
+    flow_mark_once_only_step_not_begun(p.run, &act);
+    DEFER(json_unref) json_t *after = flow_interpreter_resume_state(p.run);
     assert_int_equal(json_object_size(json_object_get(after, "begun")), 0);
 }
 
@@ -248,7 +248,7 @@ static void what_was_begun_is_looked_for_with_patience(void **state)
     DEFER(end) struct play p = begin(once, "{}", NULL);
     assert_ok(go_on(&p, "[{},null,null]"));
     check_said(&p, "8 读取 [\"号\"]\n14 点击 \"新建\"\n5 只做一次 \"提交\"\n16 读取 [\"号\"]\n");
-    DEFER(json_unref) json_t *saved = flow_run_resumable_state(p.run); /* killed here */
+    DEFER(json_unref) json_t *saved = flow_interpreter_resume_state(p.run); /* killed here */
     DEFER(end) struct play    next = begin(once, "{}", saved);
     assert_ok(go_on(&next, "[{},null,{},null,{\"号\":\"9\"}]"));
     check_said(
@@ -267,10 +267,10 @@ static void what_came_to_nothing_is_not_begun_any_more(void **state)
     DEFER(json_unref) json_t *before = json_of("{\"begun\":{\"提交\":true}}");
     DEFER(end) struct play    p = begin(once, "{}", before);
     assert_ok(go_on(&p, "[{},null,{},null,{},null,{},null,{},null]"));
-    DEFER(json_unref) json_t *looks = flow_run_resumable_state(p.run);
+    DEFER(json_unref) json_t *looks = flow_interpreter_resume_state(p.run);
     assert_int_equal(json_object_size(json_object_get(looks, "begun")), 1);
     assert_ok(go_on(&p, "[]")); /* prepares it anew */
-    DEFER(json_unref) json_t *saved = flow_run_resumable_state(p.run);
+    DEFER(json_unref) json_t *saved = flow_interpreter_resume_state(p.run);
     assert_int_equal(json_object_size(json_object_get(saved, "begun")), 0);
 }
 
@@ -290,9 +290,9 @@ static const char told_apart[] = FLOW_HEAD
     "      - 记下: {号: '${行.号}'}\n"
     "  步骤:\n  - 读取: [号]\n    存为: 回执\n  - 记下: {号: '${回执.号}'}\n- 点击: 完毕\n";
 
-static void check_once(const struct flow_run *run, const char *wanted)
+static void check_once(const struct flow_interpreter *run, const char *wanted)
 {
-    DEFER(json_unref) json_t *told = flow_run_submission_results(run);
+    DEFER(json_unref) json_t *told = flow_interpreter_list_submissions(run);
     DEFER(json_unref) json_t *all = json_of(wanted);
     char                     *text = json_dumps(told, JSON_COMPACT | JSON_SORT_KEYS);
     if (!json_equal(told, all)) fail_msg("%s", text);
@@ -314,7 +314,7 @@ static void compares(const char *looks, const char *acts, const char *told)
     assert_ok(go_on(&p, (const char *)answers.p));
     check_said(&p, (const char *)wanted.p);
     check_once(p.run, told);
-    DEFER(json_unref) json_t *result = flow_run_result(p.run);
+    DEFER(json_unref) json_t *result = flow_interpreter_output_values(p.run);
     assert_string_equal(json_string_value(json_object_get(result, "号")), "9");
 }
 
@@ -348,7 +348,7 @@ static void a_run_that_was_killed_only_compares(void **state)
     assert_ok(go_on(&p, "[[],null,{\"号\":\"9\"},null]"));
     check_said(&p, HANDED_IN);
     check_once(p.run, "[{\"proof\":\"号\",\"number\":\"9\",\"others\":[],\"unchecked\":\"\"}]");
-    DEFER(json_unref) json_t *saved = flow_run_resumable_state(p.run);
+    DEFER(json_unref) json_t *saved = flow_interpreter_resume_state(p.run);
     DEFER(end) struct play    next = begin(told_apart, "{}", saved);
     assert_ok(go_on(&next, "[[{\"号\":\"9\"}],null]"));
     check_said(&next, "9 读表 [\"号\"]\n" LEFT);
@@ -358,9 +358,10 @@ static void where_nothing_can_be_compared_the_run_goes_on(void **state)
 {
     (void)state;
     DEFER(end) struct play p = begin(told_apart, "{}", NULL);
-    assert_false(flow_run_skip_duplicate_check(p.run, BYTES_LIT("坏了"))); /* nothing is done yet */
+    assert_false(
+        flow_interpreter_skip_duplicate_check(p.run, BYTES_LIT("坏了"))); /* nothing is done yet */
     assert_ok(go_on(&p, "[[],null,{\"号\":\"9\"},null]"));
-    assert_true(flow_run_skip_duplicate_check(p.run, BYTES_LIT("坏了")));
+    assert_true(flow_interpreter_skip_duplicate_check(p.run, BYTES_LIT("坏了")));
     check_said(&p, HANDED_IN);
     assert_ok(go_on(&p, "[null]"));
     check_said(&p, LEFT);
@@ -374,7 +375,7 @@ static void only_named_results_are_given_out(void **state)
     DEFER(end)
     struct play p = begin(FLOW_HEAD "结果: [甲]\n步骤:\n- 记下: {甲: '1', 乙: '2'}\n", "{}", NULL);
     assert_ok(go_on(&p, "[]"));
-    DEFER(json_unref) json_t *result = flow_run_result(p.run);
+    DEFER(json_unref) json_t *result = flow_interpreter_output_values(p.run);
     DEFER(json_unref) json_t *wanted = json_of("{\"甲\":\"1\"}");
     assert_true(json_equal(result, wanted));
 }

@@ -1,4 +1,4 @@
-#include "robot/flow_punctuation.h"
+#include "robot/flow_punctuation_check.h"
 
 #include <string.h>
 
@@ -9,7 +9,7 @@
 static void looks(const char *text, const char *wanted)
 {
     DEFER(buf_fini) struct buf defects = {0}, notices = {0}, said = {0};
-    assert_ok(flow_punctuation_check("f", bytes_str(text), &defects, &notices));
+    assert_ok(flow_check_full_width_punctuation("f", bytes_str(text), &defects, &notices));
     struct bytes both[] = {buf_bytes(&defects), buf_bytes(&notices)};
     for (size_t i = 0; i < 2; i++) {
         for (struct bytes line; bytes_take_line(&both[i], &line);)
@@ -44,8 +44,8 @@ static void the_programs_own_flows_are_typed_well(void **state)
     (void)state;
     for (size_t i = 0; i < built_in_flows_n; i++) {
         DEFER(buf_fini) struct buf defects = {0}, notices = {0};
-        assert_ok(flow_punctuation_check(built_in_flows[i].name, built_in_flows[i].content,
-                                         &defects, &notices));
+        assert_ok(flow_check_full_width_punctuation(built_in_flows[i].name,
+                                                    built_in_flows[i].content, &defects, &notices));
         if (defects.n + notices.n > 0)
             fail_msg("%.*s%.*s", (int)defects.n, (const char *)defects.p, (int)notices.n,
                      (const char *)notices.p);

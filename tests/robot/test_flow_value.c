@@ -1,4 +1,4 @@
-#include "robot/flow_value.h"
+#include "robot/flow_variable_expansion.h"
 
 #include "flow_fixture.h"
 #include "host/json_ref.h"
@@ -9,7 +9,7 @@ static void becomes(const char *text, const char *wanted)
     json_t *vars = json_of("{\"甲\":{\"乙\":[{\"丙\":\"值\"},7]},\"空\":\"\",\"真\":true}");
     DEFER(json_unref) json_t  *found = NULL;
     DEFER(buf_fini) struct buf why = {0};
-    assert_ok(flow_expand_text(vars, bytes_str(text), &found, &why));
+    assert_ok(flow_expand_variables_in_text(vars, bytes_str(text), &found, &why));
     char *said = json_dumps(found, JSON_ENCODE_ANY | JSON_COMPACT);
     assert_string_equal(said, wanted);
     free(said);
@@ -37,7 +37,7 @@ static void a_value_is_not_looked_into(void **state)
     DEFER(json_unref) json_t *vars = json_of("{\"页\":\"${账号.密码}\",\"账号\":{\"密码\":\"x\"}}");
     DEFER(json_unref) json_t  *found = NULL;
     DEFER(buf_fini) struct buf why = {0};
-    assert_ok(flow_expand_text(vars, BYTES_LIT("看 ${页}"), &found, &why));
+    assert_ok(flow_expand_variables_in_text(vars, BYTES_LIT("看 ${页}"), &found, &why));
     assert_string_equal(json_string_value(found), "看 ${账号.密码}");
 }
 
@@ -57,7 +57,7 @@ static void a_value_is_neither_a_name_nor_a_selector(void **state)
     for (size_t i = 0; i < COUNT_OF(all); i++) {
         DEFER(json_unref) json_t  *found = NULL;
         DEFER(buf_fini) struct buf why = {0};
-        assert_ok(flow_expand_element_names(vars, bytes_str(all[i].text), &found, &why));
+        assert_ok(flow_expand_variables_in_labels(vars, bytes_str(all[i].text), &found, &why));
         assert_string_equal(json_string_value(found), all[i].wanted);
     }
 }
@@ -70,7 +70,8 @@ static void what_has_no_value_is_named(void **state)
     for (size_t i = 0; i < COUNT_OF(names); i++) {
         json_t                    *found = NULL;
         DEFER(buf_fini) struct buf why = {0};
-        assert_err(flow_expand_text(vars, bytes_str(names[i]), &found, &why), GZ_MISSING);
+        assert_err(flow_expand_variables_in_text(vars, bytes_str(names[i]), &found, &why),
+                   GZ_MISSING);
         assert_non_null(memmem(why.p, why.n, names[i] + 2, strlen(names[i]) - 3));
     }
 }

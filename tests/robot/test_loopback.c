@@ -1,6 +1,6 @@
 /* Which sites are on this very machine: by where an address leads, not by what it looks like. No
  * name here has to be looked up. */
-#include "robot/loopback.h"
+#include "robot/loopback_host_detection.h"
 
 #include "check.h"
 

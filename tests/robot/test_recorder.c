@@ -303,12 +303,12 @@ static void what_a_person_has_to_mend_is_told(void **state)
     DEFER(json_unref)
     json_t *upload =
         json_loads("{\"act\":\"upload\",\"slot\":\"起诉状\",\"files\":[\"a.pdf\"]}", 0, NULL);
-    DEFER(recorder_free) struct recorder *r = NULL;
+    DEFER(flow_recorder_free) struct flow_recorder *r = NULL;
     (void)state;
-    assert_ok(recorder_new(values, FLOW_COLLECT, &r));
-    assert_ok(recorder_add_user_action(r, fill));
-    assert_ok(recorder_add_user_action(r, other));
-    assert_ok(recorder_add_user_action(r, upload));
+    assert_ok(flow_recorder_new(values, FLOW_COLLECT, &r));
+    assert_ok(flow_recorder_add_user_action(r, fill));
+    assert_ok(flow_recorder_add_user_action(r, other));
+    assert_ok(flow_recorder_add_user_action(r, upload));
     DEFER(json_unref) json_t *literals = recorder_constant_field_names(r);
     assert_int_equal(json_array_size(literals), 1);
     assert_string_equal(json_string_value(json_array_get(literals, 0)), "用途");

@@ -1,5 +1,5 @@
 /* A picture of the screen gets small and keeps its size; what is no picture stays as it is. */
-#include "robot/screenshot.h"
+#include "robot/screenshot_compression.h"
 
 #include <leptonica/allheaders.h>
 

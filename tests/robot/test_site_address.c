@@ -1,5 +1,5 @@
 /* The origins of an account are compared with what a browser calls them, letter by letter. */
-#include "robot/site_address.h"
+#include "robot/website_url_origins.h"
 
 #include "check.h"
 #include "host/json_ref.h"
@@ -7,7 +7,7 @@
 static void expect_origins(const char *home, const char *others, const char *wanted)
 {
     DEFER(json_unref) json_t *account = json_pack("{s:s, s:s*}", "地址", home, "其他地址", others);
-    DEFER(json_unref) json_t *found = site_origins_of_account(account);
+    DEFER(json_unref) json_t *found = website_origins_of_robot_account(account);
     char                     *text = json_dumps(found, JSON_COMPACT);
     assert_string_equal(text, wanted);
     free(text);

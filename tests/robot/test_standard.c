@@ -1,4 +1,4 @@
-#include "robot/normalise_value.h"
+#include "robot/normalise_field_value.h"
 
 #include <string.h>
 
@@ -12,12 +12,13 @@ static const char dictionary[] =
 static void becomes(const char *name, const char *label, const char *text, const json_t *codes,
                     const char *wanted, enum normalise_result wanted_end)
 {
-    DEFER(dictionary_free) struct dictionary *w = NULL;
-    DEFER(buf_fini) struct buf                out = {0}, why = {0};
-    enum normalise_result                     end;
-    assert_ok(dictionary_new("w", bytes_str(dictionary), &w, &why));
+    DEFER(label_dictionary_free) struct label_dictionary *w = NULL;
+    DEFER(buf_fini) struct buf                            out = {0}, why = {0};
+    enum normalise_result                                 end;
+    assert_ok(label_dictionary_parse("w", bytes_str(dictionary), &w, &why));
     const struct displayed_value from = {.text = bytes_str(text), .label = bytes_str(label)};
-    assert_ok(normalise_field_value(dictionary_get(w, bytes_str(name)), &from, codes, &out, &end));
+    assert_ok(normalise_field_value(label_dictionary_find_entry(w, bytes_str(name)), &from, codes,
+                                    &out, &end));
     assert_ok(buf_add_byte(&out, 0));
     assert_string_equal((const char *)out.p, wanted);
     assert_int_equal(end, wanted_end);
@@ -29,7 +30,7 @@ struct form {
 static void all_become(const char *name, const struct form *forms, size_t n)
 {
     for (size_t i = 0; i < n; i++)
-        becomes(name, forms[i].label, forms[i].text, NULL, forms[i].wanted, STANDARD_DONE);
+        becomes(name, forms[i].label, forms[i].text, NULL, forms[i].wanted, NORMALISE_DONE);
 }
 
 static void money_has_two_places_and_its_unit(void **state)
@@ -59,17 +60,18 @@ static void money_has_two_places_and_its_unit(void **state)
         {"金额(美元)", "0.00", "0.00"},
     };
     all_become("金额", forms, COUNT_OF(forms));
-    becomes("金额", "金额", "约五千", NULL, "约五千", STANDARD_UNKNOWN);
+    becomes("金额", "金额", "约五千", NULL, "约五千", NORMALISE_UNRECOGNISED);
     static const char *const odd[] = {"1万2", "12,50", "1.234,56", "5%", "3期"};
     for (size_t i = 0; i < COUNT_OF(odd); i++)
-        becomes("金额", "金额", odd[i], NULL, odd[i], STANDARD_UNKNOWN);
-    becomes("金额", "金额(万元)", "120000元", NULL, "120000元", STANDARD_UNIT);
-    becomes("金额", "金额(万美元)", "12", NULL, "12", STANDARD_FOREIGN);
-    becomes("金额", "金额", "12.00 USD", NULL, "12.00 USD", STANDARD_FOREIGN);
-    becomes("金额", "金额", "1.2.3", NULL, "1.2.3", STANDARD_UNKNOWN);
+        becomes("金额", "金额", odd[i], NULL, odd[i], NORMALISE_UNRECOGNISED);
+    becomes("金额", "金额(万元)", "120000元", NULL, "120000元", NORMALISE_UNCLEAR_UNIT);
+    becomes("金额", "金额(万美元)", "12", NULL, "12", NORMALISE_FOREIGN_CURRENCY);
+    becomes("金额", "金额", "12.00 USD", NULL, "12.00 USD", NORMALISE_FOREIGN_CURRENCY);
+    becomes("金额", "金额", "1.2.3", NULL, "1.2.3", NORMALISE_UNRECOGNISED);
     becomes("金额", "金额", "1234567890123456789012", NULL, "1234567890123456789012",
-            STANDARD_UNKNOWN);
-    becomes("金额", "金额(亿元)", "99999999999999999", NULL, "99999999999999999", STANDARD_UNKNOWN);
+            NORMALISE_UNRECOGNISED);
+    becomes("金额", "金额(亿元)", "99999999999999999", NULL, "99999999999999999",
+            NORMALISE_UNRECOGNISED);
 }
 
 /* A year in per cent, whatever the label states. */
@@ -101,8 +103,9 @@ static void rates_are_of_a_year(void **state)
         {"年利率(%)", "0.0435"}, {"年利率", "43.5"},   {"月利率", "0.3625"}, {"月利率", "1.2"},
         {"利率", "0.3625%"},     {"利率", "0.003625"}, {"利率", "43.5‰"},    {"日利率", "0.05"}};
     for (size_t i = 0; i < COUNT_OF(unlikely); i++)
-        becomes("利率", unlikely[i][0], unlikely[i][1], NULL, unlikely[i][1], STANDARD_NO_RATE);
-    becomes("利率", "年利率", "LPR+50BP", NULL, "LPR+50BP", STANDARD_UNKNOWN);
+        becomes("利率", unlikely[i][0], unlikely[i][1], NULL, unlikely[i][1],
+                NORMALISE_IMPLAUSIBLE_RATE);
+    becomes("利率", "年利率", "LPR+50BP", NULL, "LPR+50BP", NORMALISE_UNRECOGNISED);
 }
 
 static void days_are_written_one_way(void **state)
@@ -127,7 +130,7 @@ static void days_are_written_one_way(void **state)
     static const char *const bad[] = {"2026-02-30", "20261301",   "明天",
                                       "2026",       "21/03/2026", "1-2-3"};
     for (size_t i = 0; i < COUNT_OF(bad); i++)
-        becomes("日期", "日", bad[i], NULL, bad[i], STANDARD_UNKNOWN);
+        becomes("日期", "日", bad[i], NULL, bad[i], NORMALISE_UNRECOGNISED);
 }
 
 /* The system's own list goes before ours, and only the part of it that is about this field. */
@@ -137,12 +140,12 @@ static void codes_mean_what_their_system_says(void **state)
     DEFER(json_unref)
     json_t *codes = json_pack("[{s:s,s:s,s:s},{s:s,s:s,s:s}]", "参数类别", "五级分类", "代码", "2",
                               "含义", "关注", "参数类别", "贷款状态", "代码", "2", "含义", "呆滞");
-    becomes("状态", "贷款状态", "2", codes, "呆滞", STANDARD_DONE);
-    becomes("状态", "贷款状态", "2", NULL, "逾期", STANDARD_DONE);
-    becomes("状态", "贷款状态", "逾期", codes, "逾期", STANDARD_DONE);
-    becomes("状态", "贷款状态", "呆滞", codes, "呆滞", STANDARD_DONE);
-    becomes("状态", "贷款状态", "7", codes, "7", STANDARD_UNKNOWN);
-    becomes("号", "号", "0012", NULL, "0012", STANDARD_DONE);
+    becomes("状态", "贷款状态", "2", codes, "呆滞", NORMALISE_DONE);
+    becomes("状态", "贷款状态", "2", NULL, "逾期", NORMALISE_DONE);
+    becomes("状态", "贷款状态", "逾期", codes, "逾期", NORMALISE_DONE);
+    becomes("状态", "贷款状态", "呆滞", codes, "呆滞", NORMALISE_DONE);
+    becomes("状态", "贷款状态", "7", codes, "7", NORMALISE_UNRECOGNISED);
+    becomes("号", "号", "0012", NULL, "0012", NORMALISE_DONE);
 }
 
 static void traditional_and_wide_characters_are_read(void **state)
@@ -150,15 +153,15 @@ static void traditional_and_wide_characters_are_read(void **state)
     (void)state;
     DEFER(json_unref)
     json_t *codes = json_pack("[{s:s,s:s,s:s}]", "参数类别", "狀態", "代码", "8", "含义", "核銷");
-    becomes("日期", "日", "２０２６年３月５號", NULL, "2026-03-05", STANDARD_DONE);
-    becomes("日期", "日", "二〇二六年三月五日", NULL, "二〇二六年三月五日", STANDARD_UNKNOWN);
-    becomes("金额", "餘額", "人民幣１２．５萬圓", NULL, "125000.00", STANDARD_DONE);
-    becomes("利率", "日利率（萬分之）", "1.5", NULL, "5.4", STANDARD_DONE);
+    becomes("日期", "日", "２０２６年３月５號", NULL, "2026-03-05", NORMALISE_DONE);
+    becomes("日期", "日", "二〇二六年三月五日", NULL, "二〇二六年三月五日", NORMALISE_UNRECOGNISED);
+    becomes("金额", "餘額", "人民幣１２．５萬圓", NULL, "125000.00", NORMALISE_DONE);
+    becomes("利率", "日利率（萬分之）", "1.5", NULL, "5.4", NORMALISE_DONE);
     becomes("号", "案號", "（２０２６）魯9902民初１號", NULL, "（2026）鲁9902民初1号",
-            STANDARD_DONE);
-    becomes("状态", "狀態", "２", NULL, "逾期", STANDARD_DONE);
-    becomes("状态", "狀態", "8", codes, "核销", STANDARD_DONE);
-    becomes("姓名", "姓名", "張國樑", NULL, "張國樑", STANDARD_DONE);
+            NORMALISE_DONE);
+    becomes("状态", "狀態", "２", NULL, "逾期", NORMALISE_DONE);
+    becomes("状态", "狀態", "8", codes, "核销", NORMALISE_DONE);
+    becomes("姓名", "姓名", "張國樑", NULL, "張國樑", NORMALISE_DONE);
 }
 
 static void a_line_may_be_a_code(void **state)
@@ -166,16 +169,16 @@ static void a_line_may_be_a_code(void **state)
     (void)state;
     DEFER(json_unref)
     json_t *codes = json_pack("[{s:s,s:s,s:s}]", "参数类别", "状态", "代码", "-", "含义", "冲正");
-    becomes("代码", "代码", "-", NULL, "-", STANDARD_DONE);
-    becomes("状态", "状态", "-", codes, "冲正", STANDARD_DONE);
-    becomes("状态", "状态", "-", NULL, "", STANDARD_DONE);
-    becomes("金额", "金额", "-", codes, "", STANDARD_DONE);
+    becomes("代码", "代码", "-", NULL, "-", NORMALISE_DONE);
+    becomes("状态", "状态", "-", codes, "冲正", NORMALISE_DONE);
+    becomes("状态", "状态", "-", NULL, "", NORMALISE_DONE);
+    becomes("金额", "金额", "-", codes, "", NORMALISE_DONE);
 }
 
 static void a_name_is_brought_in_its_characters(void **state)
 {
     (void)state;
-    becomes("姓名", "姓名", "\u2f45\u2f29\u2f5f", NULL, "方小玉", STANDARD_DONE);
+    becomes("姓名", "姓名", "\u2f45\u2f29\u2f5f", NULL, "方小玉", NORMALISE_DONE);
 }
 
 int main(void)

@@ -1,16 +1,17 @@
 /* A word is added to the dictionary however staff have written and saved it. */
-#include "robot/dictionary_edit.h"
+#include "robot/label_dictionary_edit.h"
 
 #include "flow_fixture.h"
 
 static void assert_edited(const char *before, const char *word, const char *after, unsigned line)
 {
     DEFER(dictionary_edit_fini) struct dictionary_edit e = {0};
-    assert_int_equal(dictionary_edit(bytes_str(before), BYTES_LIT("查询"), bytes_str(word), &e),
-                     GZ_OK);
+    assert_int_equal(
+        label_dictionary_add_synonym(bytes_str(before), BYTES_LIT("查询"), bytes_str(word), &e),
+        GZ_OK);
     assert_int_equal(e.line, line);
-    assert_non_null(memmem(e.reads.p, e.reads.n, "筛", strlen("筛")));
-    assert_int_equal(bytes_find(e.reads, '\r'), e.reads.n);
+    assert_non_null(memmem(e.line_text.p, e.line_text.n, "筛", strlen("筛")));
+    assert_int_equal(bytes_find(e.line_text, '\r'), e.line_text.n);
     assert_int_equal(buf_add_byte(&e.text, 0), GZ_OK);
     assert_string_equal((const char *)e.text.p, after);
 }
@@ -53,11 +54,13 @@ static void a_word_stays_one_word(void **state)
     const struct bytes file = BYTES_LIT("查询: [检索]\n"), name = BYTES_LIT("查询");
     (void)state;
     assert_edited("查询: []\n", "筛], '选: #", "查询: ['筛], ''选: #']\n", 1);
-    assert_int_equal(dictionary_edit(file, name, BYTES_LIT("筛\n选"), &e), GZ_MALFORMED);
-    assert_int_equal(dictionary_edit(file, name, BYTES_LIT(""), &e), GZ_MALFORMED);
-    assert_int_equal(dictionary_edit(file, name, BYTES_LIT("\xff"), &e), GZ_MALFORMED);
-    assert_int_equal(dictionary_edit(file, name, BYTES_LIT("检索"), &e), GZ_CONFLICT);
-    assert_int_equal(dictionary_edit(BYTES_LIT("查询: [检索\n"), name, name, &e), GZ_MALFORMED);
+    assert_int_equal(label_dictionary_add_synonym(file, name, BYTES_LIT("筛\n选"), &e),
+                     GZ_MALFORMED);
+    assert_int_equal(label_dictionary_add_synonym(file, name, BYTES_LIT(""), &e), GZ_MALFORMED);
+    assert_int_equal(label_dictionary_add_synonym(file, name, BYTES_LIT("\xff"), &e), GZ_MALFORMED);
+    assert_int_equal(label_dictionary_add_synonym(file, name, BYTES_LIT("检索"), &e), GZ_CONFLICT);
+    assert_int_equal(label_dictionary_add_synonym(BYTES_LIT("查询: [检索\n"), name, name, &e),
+                     GZ_MALFORMED);
 }
 
 int main(void)

@@ -1,4 +1,4 @@
-#include "vault/envelope.h"
+#include "vault/encrypted_envelope.h"
 
 #include "host/signer.h"
 #include "vault_fixture.h"
@@ -18,14 +18,14 @@ static void seal_texts(struct buf *file, size_t ends[4])
     DEFER(envelope_free) struct envelope *e = NULL;
     const struct envelope_recipients      to = {
              2, {make_key("first", KEY_BACKUP), make_key("second", KEY_BACKUP)}, vault};
-    assert_ok(envelope_new(&to, "trial", "of today", &e, file));
+    assert_ok(envelope_begin_encryption(&to, "trial", "of today", &e, file));
     ends[0] = file->n;
     for (size_t i = 0; i < COUNT_OF(texts); i++) {
         assert_ok(envelope_encrypt_piece(e, bytes_str(texts[i]),
-                                         i == 2 ? ENVELOPE_LAST : ENVELOPE_MORE, file));
+                                         i == 2 ? ENVELOPE_LAST : ENVELOPE_NOT_LAST, file));
         ends[i + 1] = file->n;
     }
-    assert_int_equal(envelope_offset(e), file->n);
+    assert_int_equal(envelope_bytes_processed(e), file->n);
 }
 
 static enum gz_err read_texts(struct bytes file, const struct envelope_decryption_key *by)
@@ -34,13 +34,13 @@ static enum gz_err read_texts(struct bytes file, const struct envelope_decryptio
     DEFER(file_close) int fd = open(in_folder("sealed"), O_RDWR | O_CREAT | O_TRUNC, 0600);
     struct bytes          piece;
     assert_ok(file_write_all(fd, file.p, file.n, 0));
-    TRY(envelope_open(fd, "trial", by, &e));
+    TRY(envelope_open_for_decryption(fd, "trial", by, &e));
     for (size_t i = 0; i < COUNT_OF(texts); i++) {
-        assert_false(envelope_has_ended(e));
+        assert_false(envelope_has_reached_last_piece(e));
         TRY(envelope_read_next_piece(e, &piece));
         assert_true(bytes_eq(piece, bytes_str(texts[i])));
     }
-    assert_true(envelope_has_ended(e));
+    assert_true(envelope_has_reached_last_piece(e));
     const enum gz_err behind = envelope_read_next_piece(e, &piece);
     return behind == GZ_MISSING ? GZ_OK : behind;
 }
@@ -102,11 +102,11 @@ static void readers_are_backup_keys_each_once(void **state)
     (void)state;
     assert_ok(key_encode(&keys[0], &backup));
     assert_ok(key_encode(&keys[1], &receipt));
-    assert_err(envelope_new(&to, "trial", "", &e, &head), GZ_MISSING);
+    assert_err(envelope_begin_encryption(&to, "trial", "", &e, &head), GZ_MISSING);
     assert_err(envelope_recipients_add(&to, buf_bytes(&receipt)), GZ_MALFORMED);
     assert_ok(envelope_recipients_add(&to, buf_bytes(&backup)));
     assert_err(envelope_recipients_add(&to, buf_bytes(&backup)), GZ_CONFLICT);
-    assert_err(envelope_new(&to, "trial", "two\nlines", &e, &head), GZ_MALFORMED);
+    assert_err(envelope_begin_encryption(&to, "trial", "two\nlines", &e, &head), GZ_MALFORMED);
 }
 
 int main(void)

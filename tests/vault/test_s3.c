@@ -20,7 +20,7 @@ static enum gz_err turn_page(struct bytes page, struct s3_cursor *at, struct buf
 {
     DEFER(s3_cursor_fini) struct s3_cursor next = {0};
     TRY(s3_xml_parse_listing_page(page, at, note_key, seen, &next));
-    at->is_key = next.is_key;
+    at->is_object_key = next.is_object_key;
     at->text.n = 0;
     return buf_add(&at->text, buf_bytes(&next.text));
 }
@@ -33,7 +33,7 @@ static void pages_lead_on_and_end(void **state)
     (void)state;
     assert_int_equal(turn_page(first, &at, &seen), GZ_OK);
     assert_true(bytes_eq(buf_bytes(&seen), BYTES_LIT("a&b@60")));
-    assert_true(bytes_eq(buf_bytes(&at.text), BYTES_LIT("t")) && !at.is_key);
+    assert_true(bytes_eq(buf_bytes(&at.text), BYTES_LIT("t")) && !at.is_object_key);
     assert_int_equal(turn_page(first, &at, &seen), GZ_MALFORMED);
     assert_int_equal(turn_page(PAGE(LAST), &at, &seen), GZ_OK);
     assert_int_equal(at.text.n, 0);
@@ -46,11 +46,11 @@ static void without_a_token_the_list_goes_on_behind_the_last_key(void **state)
     const struct bytes                     first = PAGE(MORE OBJECT("a") OBJECT("b"));
     (void)state;
     assert_int_equal(turn_page(first, &at, &seen), GZ_OK);
-    assert_true(bytes_eq(buf_bytes(&at.text), BYTES_LIT("b")) && at.is_key);
+    assert_true(bytes_eq(buf_bytes(&at.text), BYTES_LIT("b")) && at.is_object_key);
     assert_int_equal(turn_page(first, &at, &seen), GZ_MALFORMED);
     assert_int_equal(turn_page(PAGE(MORE OBJECT("a") TOKEN), &at, &seen), GZ_MALFORMED);
     assert_int_equal(turn_page(PAGE(MORE OBJECT("c") TOKEN), &at, &seen), GZ_OK);
-    assert_true(bytes_eq(buf_bytes(&at.text), BYTES_LIT("c")) && at.is_key);
+    assert_true(bytes_eq(buf_bytes(&at.text), BYTES_LIT("c")) && at.is_object_key);
     assert_true(bytes_eq(buf_bytes(&seen), BYTES_LIT("a@60b@60c@60")));
 }
 

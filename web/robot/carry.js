@@ -1,4 +1,4 @@
-// What leaves the page for the program (src/robot/page_script_context.c). Only JSON does: the element of an answer
+// What leaves the page for the program (src/robot/page_script_execution.c). Only JSON does: the element of an answer
 // is kept here, for the program to give files to or to take a picture of.
 ;((robot) => {
   let kept = null

@@ -1,5 +1,5 @@
 // Which words on a page may state the unit of an amount: 单位：万元 above its table, in the caption, in a
-// note below. What they mean is the program's to say (intake/sheet_unit.h).
+// note below. What they mean is the program's to say (intake/sheet_currency_unit.h).
 ;((robot) => {
   const MAY_STATE = /[单單]\s*位|[币幣]|[万萬千仟百佰亿億美港欧日][元圆圓]|英镑/
   const STATES = /^[(（【[*\s]*((备?注|说明)[:：]\s*)?((金[额額]|货币)?[单單]\s*位|[币幣]\s*[种種])/

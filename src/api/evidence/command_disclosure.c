@@ -2,34 +2,35 @@
 
 #include <stdio.h>
 
-#include "api/command_gate.h"
+#include "api/command_socket_auth.h"
 #include "app/audit_note.h"
 #include "host/host.h"
 #include "store/evidence/joined_matter.h"
 #include "store/evidence/record.h"
-#include "store/people/sensitive_action.h"
+#include "store/people/sensitive_action_log.h"
 
 enum { ONE_LOAN_IN_S = 600, LOAN_ID_TEXT_SIZE = 24 };
 
-static enum gz_err conflict_if_same_account(void *sought, int64_t account, struct time at)
+static enum gz_err conflict_if_same_account(void *wanted_account, int64_t account, struct time at)
 {
     (void)at;
-    return account == *(const int64_t *)sought ? GZ_CONFLICT : GZ_OK;
+    return account == *(const int64_t *)wanted_account ? GZ_CONFLICT : GZ_OK;
 }
 
-/* Stores the action in the history of guarded actions. GZ_CONFLICT: the same person did the same
- * within the last ONE_LOAN_IN_S seconds, and nothing is stored. */
-static enum gz_err record_action_unless_recent(struct db *db, const struct sensitive_action *act)
+/* Stores the action in the history of sensitive actions. GZ_CONFLICT: the same person took the same
+ * action within the last ONE_LOAN_IN_S seconds, and nothing is stored. */
+static enum gz_err record_disclosure_unless_recent(struct db                     *db,
+                                                   const struct sensitive_action *act)
 {
     struct sensitive_action recent = *act;
     recent.at.s -= ONE_LOAN_IN_S;
-    TRY(sensitive_actions_since(db, &recent, conflict_if_same_account, &recent.account));
+    TRY(sensitive_actions_visit_since(db, &recent, conflict_if_same_account, &recent.account));
     return sensitive_action_add(db, act);
 }
 
 enum gz_err command_disclose_loan(struct db *db, int64_t matter_id, const char **why)
 {
-    const struct account *who = command_gate_person();
+    const struct account *who = command_auth_signed_in_account();
     char                  loan[LOAN_ID_TEXT_SIZE];
     audit_note_loan(matter_id);
     if (who == NULL) return GZ_OK;
@@ -37,11 +38,12 @@ enum gz_err command_disclose_loan(struct db *db, int64_t matter_id, const char *
     (void)snprintf(loan, sizeof loan, "%lld", (long long)matter_id);
     struct sensitive_action act = {ACT_EVIDENCE_DISCLOSE, loan, who->id, clock_now()};
     DB_BEGIN(db);
-    enum gz_err e = record_action_unless_recent(db, &act);
-    /* Disclosing the same loan again is allowed. */
+    enum gz_err e = record_disclosure_unless_recent(db, &act);
+    /* GZ_CONFLICT here means that this person has recently disclosed the same loan. That does not
+     * count as another loan, so it is allowed. */
     if (e != GZ_OK) return e == GZ_CONFLICT ? GZ_OK : e;
-    act.thing = "any loan";
-    e = record_action_unless_recent(db, &act);
+    act.target = "any loan";
+    e = record_disclosure_unless_recent(db, &act);
     if (e == GZ_CONFLICT) *why = "命令每 10 分钟只能披露一笔贷款：多笔贷款请在页面申请批量导出";
     return e == GZ_OK ? db_commit(db) : e;
 }

@@ -4,7 +4,7 @@
  * problem, so each text says who can and where the instructions are. */
 static const struct outage_banner {
     const char *name, *title, *remedy;
-} words[] = {
+} banners[] = {
     [PUBLISHING_COPY] = {"copy", "新记录暂不能完成存证：本行数据由旧副本恢复",
                          "如原实例仍在运行，两者同时写入将导致法院永久停止共签。"
                          "请运维人员先关停旧机器，再按部署手册的“从备份恢复银行进程”确认"},
@@ -14,11 +14,11 @@ static const struct outage_banner {
     [PUBLISHING_REFUSED] = {"refused", "新记录暂不能完成存证：账本拒绝本行的交易",
                             "请运维人员按银行进程日志中 publish 的 alarm 排除故障，再重启进程"}};
 
-static enum gz_err get_publishing(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_publishing_outage_banner(void *ctx, struct page_call *call, json_t **answer)
 {
     const struct publishing_page *p = ctx;
     const enum publishing_stop    stop = p->stop(p->ctx);
-    const struct outage_banner   *w = &words[stop];
+    const struct outage_banner   *w = &banners[stop];
     (void)call;
     if (stop == PUBLISHING_GOES_ON) *answer = json_pack("{s:n}", "stop");
     else
@@ -29,6 +29,6 @@ static enum gz_err get_publishing(void *ctx, struct page_call *call, json_t **an
 }
 
 const struct page_route publishing_page_routes[] = {
-    {"GET /api/publishing", get_publishing},
+    {"GET /api/publishing", get_publishing_outage_banner},
 };
 const size_t publishing_page_routes_n = COUNT_OF(publishing_page_routes);

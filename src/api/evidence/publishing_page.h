@@ -1,13 +1,17 @@
-/* The banner above every staff page that explains why new records are not being published
- * (data/api/pages/bank/publishing.json). */
+/* The banner above every staff page that explains why new records are not being published to the
+ * evidence log (data/api/pages/bank/publishing.json). */
 #pragma once
 #include "api/page_site.h"
 
 enum publishing_stop {
     PUBLISHING_GOES_ON,
-    PUBLISHING_COPY,   /* A person must first confirm that no other copy of this bank is running. */
-    PUBLISHING_BEHIND, /* The database is older than the log. Restore a newer backup, or import. */
-    PUBLISHING_REFUSED /* The log rejects this bank's submissions. */
+    /* Publishing is paused until a person confirms that no second copy of the bank's server is
+     * running. */
+    PUBLISHING_COPY,
+    /* The bank's database is older than the evidence log. Restore a newer backup, or import the
+     * missing entries from the log. */
+    PUBLISHING_BEHIND,
+    PUBLISHING_REFUSED /* The evidence log rejects the records that this bank submits. */
 };
 struct publishing_page {
     void *ctx;

@@ -7,26 +7,27 @@
 #include "api/audit_request.h"
 #include "api/route.h"
 #include "app/audit_note.h"
-#include "app/litigation/filing/filing_update.h"
+#include "app/litigation/filing/update_filing_state.h"
 #include "base/text.h"
 #include "host/alarm.h"
 #include "host/host.h"
 #include "host/http_signature.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 
 /* Finds the court's signing key. Every configured key counts as valid, so the validity dates are
  * unlimited. */
-static enum gz_err find_court_key(void *ctx, struct bytes keyid, struct http_key *out)
+static enum gz_err find_court_key(void *ctx, struct bytes keyid, struct http_signing_key *out)
 {
-    const struct court_callback_site *site = ctx;
+    const struct court_callback_context *site = ctx;
     for (size_t i = 0; i < site->court->http_keys_n; i++) {
         const struct key *k = &site->court->http_keys[i];
         char              id[2 * KEY_ID_SIZE + 1], text[HTTP_KEYID_MAX + 1];
         text_to_hex(BYTES_OF(k->id), id);
         (void)snprintf(text, sizeof text, "%s+%s", k->name, id);
         if (!bytes_eq(keyid, bytes_str(text))) continue;
-        *out = (struct http_key){.key = *k, .first = {2000, 1, 1}, .last = {9999, 12, 31}};
+        *out = (struct http_signing_key){
+            .key = *k, .valid_from = {2000, 1, 1}, .valid_until = {9999, 12, 31}};
         return GZ_OK;
     }
     return GZ_MISSING;
@@ -47,34 +48,35 @@ static void log_refused_callback(const struct http_signature_result *s)
     const int64_t          minute = clock_monotonic_ms() / 60000;
     if (atomic_exchange(&logged_minute, minute) != minute)
         log_line(LOG_WARNING, "filing", "a call-back is refused code=%s",
-                 http_signature_error_code(s->rule));
+                 http_signature_error_code(s->failed_rule));
 }
 
-static enum gz_err check_caller(struct court_callback_site *site, const struct http_request *r)
+static enum gz_err verify_court_request_signature(struct court_callback_context *site,
+                                                  const struct http_request     *r)
 {
     DEFER(http_signature_fini) struct http_signature_result s = {0};
 
-    const struct http_signature_verifier judge = {.base = site->base,
+    const struct http_signature_verifier judge = {.base_url = site->base_url,
                                                   .now_s = clock_now().s,
                                                   .ctx = site,
                                                   .find_key = find_court_key,
-                                                  .take_nonce = accept_any_nonce};
+                                                  .store_nonce = accept_any_nonce};
     enum gz_err                          e = http_signature_check(http_request_head(r), &judge, &s);
     if (e == GZ_OK) e = http_signature_check_body(&s, hash_of(s.key.suite, r->body));
     if (e == GZ_DENIED) log_refused_callback(&s);
     return e;
 }
 
-static enum gz_err store_callback_status(struct court_callback_site *site, const json_t *status)
+static enum gz_err store_callback_status(struct court_callback_context *site, const json_t *status)
 {
     DB_SESSION(db, site->pool);
-    return filing_commit_status(site->court, db, status);
+    return filing_apply_status_and_commit(site->court, db, status);
 }
 
 enum gz_err court_callback_handle(void *ctx, const struct http_request *r, struct http_reply *reply)
 {
-    audit_request_arrived(AT_COURT_CALLS, r);
-    const enum gz_err caller = check_caller(ctx, r);
+    audit_request_arrived(AT_COURT_CALLBACKS, r);
+    const enum gz_err caller = verify_court_request_signature(ctx, r);
     if (caller == GZ_DENIED) {
         reply->status = 401;
         reply->content_type = "application/problem+json";
@@ -82,13 +84,13 @@ enum gz_err court_callback_handle(void *ctx, const struct http_request *r, struc
     }
     TRY(caller);
     struct routed found;
-    TRY(route_enter(AT_COURT_CALLS, r, ROLE_CALLER, &found));
+    TRY(route_enter(AT_COURT_CALLBACKS, r, ROLE_CALLER, &found));
     DEFER(json_unref) json_t *call = json_parse(r->body);
     const json_t             *status = json_object_get(call, "data");
     if (!json_is_object(status)) return GZ_MALFORMED;
     audit_note_program("court", ROLE_CALLER);
-    audit_note_object(json_member_bytes(status, "reference"));
-    audit_note_access_granted();
+    audit_note_add_accessed_object(json_member_bytes(status, "reference"));
+    audit_note_mark_access_granted();
     const enum gz_err e = store_callback_status(ctx, status);
     if (e == GZ_MISSING)
         alarm_raise(ALARM_FILING_FOREIGN, "", "filing", "a call-back about no filing of ours");

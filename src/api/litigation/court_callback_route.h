@@ -8,13 +8,13 @@
 
 enum { COURT_CALL_MAX = 4 * 1024 * 1024 };
 
-struct court_callback_site {
+struct court_callback_context {
     const struct court *court;
-    /* The base of the callback URL that the court has, such as "https://bank.example". */
-    const char         *base;
+    /* The bank's base URL as the court uses it for callbacks, such as "https://bank.example". */
+    const char         *base_url;
     struct db_pool     *pool;
 };
-/* Handler for http_route "/court-calls", ctx = struct court_callback_site *. Returns 200 once the
- * status is stored. A bad signature gets 401 and changes nothing. */
+/* Handler for http_route "/court-calls", ctx = struct court_callback_context *. Returns 200 once
+ * the status is stored. A bad signature gets 401 and changes nothing. */
 enum gz_err court_callback_handle(void *ctx, const struct http_request *r,
                                   struct http_reply *reply);

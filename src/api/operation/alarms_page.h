@@ -2,8 +2,9 @@
 #pragma once
 #include "api/page_site.h"
 
-struct alarms_page {
-    bool has_messages; /* Notification by mail or chat is configured. */
+struct alarms_page_context {
+    bool has_notifications; /* Notification by mail or chat is configured. */
 };
-extern const struct page_route alarms_page_routes[]; /* ctx: struct alarms_page * */
+/* The handlers of these routes take a struct alarms_page_context * as ctx. */
+extern const struct page_route alarms_page_routes[];
 extern const size_t            alarms_page_routes_n;

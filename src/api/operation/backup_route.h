@@ -8,9 +8,9 @@
 
 enum { BACKUP_BODY_MAX = 16 * 1024 };
 
-enum gz_err backup_handle_request(struct backup_runner *desk, enum route_listener door,
+enum gz_err backup_handle_request(struct backup_runner *runner, enum route_listener listener,
                                   const struct http_request *r, struct http_reply *reply);
-/* Describes a backup as the command prints it, also for one made without a running process. Returns
- * a new reference, or NULL if out of memory. */
+/* Returns the JSON summary of a backup that the backup command prints. It is also used for backups
+ * made while the server is stopped. The result is a new reference, or NULL if out of memory. */
 json_t     *backup_summary_json(const char *file, const struct backup_label *label,
-                                const struct backup_content_summary *sums);
+                                const struct backup_content_summary *summary);

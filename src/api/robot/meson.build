@@ -1,4 +1,4 @@
-api_sources += files('collected_data_page.c', 'robot_json.c', 'robot_route.c')
-api_sources += files('motion_task.c', 'robot_json.c', 'robot_route.c', 'robots_flows.c', 'robots_overview.c', 'robots_page.c',
+api_sources += files('scraped_loan_data_page.c', 'robot_task_json.c', 'robot_control_commands.c')
+api_sources += files('motion_filing_robot_task.c', 'robot_task_json.c', 'robot_control_commands.c', 'robot_scripts_json.c', 'robot_work_overview.c', 'robot_monitoring_page.c',
   'robot_task_details.c')
-api_sources += files('motion_task.c', 'robot_json.c', 'robot_route.c', 'website_filing.c')
+api_sources += files('motion_filing_robot_task.c', 'robot_task_json.c', 'robot_control_commands.c', 'court_website_suit_filing.c')

@@ -1,8 +1,8 @@
 /* Encodes one robot task step by step, as JSON (data/api/pages/bank/robots.json). */
 #pragma once
-#include "api/robot/robots_page.h"
+#include "api/robot/robot_monitoring_page.h"
 
-enum gz_err robot_task_details_json(struct robots_view *v, int64_t task, json_t **out);
+enum gz_err robot_task_details_json(struct robot_page_request *v, int64_t task, json_t **out);
 /* Returns the task's latest step as {"says","at"}, or JSON null if it has none. */
-enum gz_err robots_latest_step_json(const struct robot_task_context *o, const struct robot_task *t,
-                                    json_t **out);
+enum gz_err robot_task_latest_step_json(const struct robot_task_context *o,
+                                        const struct robot_task *t, json_t **out);

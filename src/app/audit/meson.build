@@ -1,8 +1,8 @@
 app_sources += files(
-  'audit_queue.c',
+  'audit_log_write_queue.c',
   'audit_search.c',
-  'audit_watch.c',
-  'log_head_record.c',
-  'line_action_cache.c',
-  'refusal_tally.c',
+  'audit_integrity_monitor.c',
+  'audit_log_anchor.c',
+  'audit_action_cache.c',
+  'refused_request_tally.c',
 )

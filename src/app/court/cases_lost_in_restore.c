@@ -3,12 +3,12 @@
 #include "base/date.h"
 #include "base/refusal.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 #include "store/court/case_lost_in_restore.h"
 
 enum { NAMED_MAX = 3 };
 
-/* --- storing ---------------------------------------------------------------------------------- */
+/* --- storing events of unknown filings -------------------------------------------------------- */
 
 /* Returns the court code in a case number: one character and its digits after the year, such as
  * 鲁9902 in （2026）鲁9902民初348号. Empty if the number has another form. */
@@ -23,23 +23,24 @@ static struct bytes court_code_of_case_number(struct bytes number)
     return bytes_slice(rest, 0, n <= FILING_COURT_MAX ? n : 0);
 }
 
-enum gz_err lost_cases_store_event(struct db *db, struct case_event_to_queue *e, const char *at)
+enum gz_err lost_cases_queue_unmatched_event(struct db *db, struct new_case_system_event *e,
+                                             const char *event_time)
 {
     struct date  day;
-    struct bytes text = at == NULL ? (struct bytes){NULL, 0} : bytes_str(at);
-    if (e->number.n > CASE_NUMBER_MAX) e->number.n = 0;
+    struct bytes text = event_time == NULL ? (struct bytes){NULL, 0} : bytes_str(event_time);
+    if (e->case_number.n > CASE_NUMBER_MAX) e->case_number.n = 0;
     if (text.n > DAY_TEXT_MAX) text.n = DAY_TEXT_MAX;
-    e->court = court_code_of_case_number(e->number);
-    e->day = date_decode(text, &day) == GZ_OK ? text : (struct bytes){NULL, 0};
+    e->court = court_code_of_case_number(e->case_number);
+    e->registration_day = date_decode(text, &day) == GZ_OK ? text : (struct bytes){NULL, 0};
     return case_event_enqueue(db, e);
 }
 
-/* --- listing ---------------------------------------------------------------------------------- */
+/* --- listing the lost cases ------------------------------------------------------------------- */
 
 static enum gz_err append_lost_case_json(void *ctx, const struct case_lost_in_restore *c)
 {
-    json_t *row =
-        json_pack("{s:s, s:s*}", "number", c->number, "day", c->day[0] == 0 ? NULL : c->day);
+    json_t *row = json_pack("{s:s, s:s*}", "number", c->case_number, "day",
+                            c->registration_day[0] == 0 ? NULL : c->registration_day);
     return json_append(ctx, row);
 }
 
@@ -50,15 +51,16 @@ enum gz_err lost_cases_list(struct db *db, struct bytes court, json_t **out)
                         : lost_case_each_at_court(db, court, append_lost_case_json, *out);
 }
 
-enum gz_err lost_cases_matching_suit(struct db *db, const struct filing_row *suit, json_t **out)
+enum gz_err lost_cases_list_matching_suit(struct db *db, const struct filing_row *suit,
+                                          json_t **out)
 {
-    struct case_handover link;
+    struct case_system_queued_suit link;
     *out = json_array();
     if (*out == NULL) return GZ_MEMORY;
-    if (suit->about_id != 0) return GZ_OK;
+    if (suit->parent_filing_id != 0) return GZ_OK;
     if (suit->state != COURT_RECEIVED && suit->state != COURT_SUPPLEMENT_DUE) return GZ_OK;
-    const enum gz_err e = case_handover_get(db, suit->id, &link);
-    return e == GZ_MISSING ? lost_case_each_matching_suit(db, suit, append_lost_case_json, *out)
+    const enum gz_err e = case_system_queue_get_suit(db, suit->id, &link);
+    return e == GZ_MISSING ? lost_case_each_possible_match(db, suit, append_lost_case_json, *out)
                            : e;
 }
 
@@ -73,24 +75,25 @@ enum gz_err lost_cases_write_warning(const json_t *cases, struct buf *out)
                     n == 1 ? "该案" : "其中一件");
 }
 
-/* --- the clerk's answer ----------------------------------------------------------------------- */
+/* --- matching a suit to a lost case by the clerk's answer ------------------------------------- */
 
-struct answering {
-    struct bytes                answer;
+struct lost_case_match_search {
+    struct bytes                clerk_answer;
     json_t                     *cases;
-    uint64_t                    last;  /* sequence number of the last case's event */
+    /* Sequence number of the case system event that reported the newest of the lost cases. */
+    uint64_t                    last_event_seq;
     struct case_lost_in_restore found; /* the case that the clerk has named; its seq is 0 if none */
 };
 
-static enum gz_err match_case_to_clerk_answer(void *ctx, const struct case_lost_in_restore *c)
+static enum gz_err collect_and_match_lost_case(void *ctx, const struct case_lost_in_restore *c)
 {
-    struct answering *a = ctx;
-    a->last = c->seq;
-    if (bytes_eq(a->answer, bytes_str(c->number))) a->found = *c;
+    struct lost_case_match_search *a = ctx;
+    a->last_event_seq = c->event_seq;
+    if (bytes_eq(a->clerk_answer, bytes_str(c->case_number))) a->found = *c;
     return append_lost_case_json(a->cases, c);
 }
 
-static enum gz_err ask_first(const json_t *cases, struct buf *why)
+static enum gz_err require_clerk_to_match_lost_case(const json_t *cases, struct buf *why)
 {
     if (json_array_size(cases) == 0) return GZ_OK;
     TRY(lost_cases_write_warning(cases, why));
@@ -99,30 +102,31 @@ static enum gz_err ask_first(const json_t *cases, struct buf *why)
 }
 
 enum gz_err lost_cases_apply_clerk_match(struct db *db, const struct filing_row *suit,
-                                         struct bytes answer, struct case_handover *link,
-                                         struct buf *why)
+                                         struct bytes                    answer,
+                                         struct case_system_queued_suit *handover, struct buf *why)
 {
-    DEFER(json_unref) json_t *cases = json_array();
-    struct answering          a = {.answer = answer, .cases = cases};
+    DEFER(json_unref) json_t     *cases = json_array();
+    struct lost_case_match_search a = {.clerk_answer = answer, .cases = cases};
     if (cases == NULL) return GZ_MEMORY;
-    TRY(lost_case_each_matching_suit(db, suit, match_case_to_clerk_answer, &a));
-    if (answer.n == 0) return ask_first(cases, why);
-    link->told_event = a.last;
+    TRY(lost_case_each_possible_match(db, suit, collect_and_match_lost_case, &a));
+    if (answer.n == 0) return require_clerk_to_match_lost_case(cases, why);
+    handover->last_warned_event_seq = a.last_event_seq;
     if (bytes_eq(answer, BYTES_LIT("new"))) return GZ_OK;
-    if (a.found.seq == 0)
+    if (a.found.event_seq == 0)
         return refuse(why, GZ_MISSING, "待匹配申请的案件中无此案号：请核对案号，或刷新后重试");
-    link->is_taken = true;
-    link->next_ms = INT64_MAX; /* no need to ask for the case number */
+    handover->is_received = true;
+    /* Never poll the case system for this suit's case number, which is known */
+    handover->next_ms = INT64_MAX;
     return lost_case_link_to_suit(db, &a.found, suit->id);
 }
 
 enum gz_err lost_cases_have_new_match(struct db *db, const struct filing_row *suit,
-                                      const struct case_handover *link, bool *out)
+                                      const struct case_system_queued_suit *handover, bool *out)
 {
-    DEFER(json_unref) json_t *cases = json_array();
-    struct answering          a = {.cases = cases};
+    DEFER(json_unref) json_t     *cases = json_array();
+    struct lost_case_match_search a = {.cases = cases};
     if (cases == NULL) return GZ_MEMORY;
-    TRY(lost_case_each_matching_suit(db, suit, match_case_to_clerk_answer, &a));
-    *out = a.last > link->told_event;
+    TRY(lost_case_each_possible_match(db, suit, collect_and_match_lost_case, &a));
+    *out = a.last_event_seq > handover->last_warned_event_seq;
     return GZ_OK;
 }

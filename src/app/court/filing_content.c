@@ -1,8 +1,8 @@
 #include "app/court/filing_content.h"
 
-#include "app/docket_roster.h"
+#include "app/case_participant_roster.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 
 void filing_content_fini(struct filing_content *l)
 {
@@ -17,24 +17,24 @@ struct filed_document filed_document_decode(const json_t *stored)
                                    json_member_str(stored, "sm3")};
 }
 
-static void add_party(struct filing_content *l, const json_t *stored)
+static void decode_and_add_party(struct filing_content *l, const json_t *stored)
 {
-    DEFER(json_unref) json_t *label = docket_roster_label(l->roll, stored);
+    DEFER(json_unref) json_t *label = docket_roster_label(l->participants_json, stored);
 
-    const struct filed_party party = {.place = (int)l->parties.n + 1,
+    const struct filed_party party = {.position = (int)l->parties.n + 1,
                                       .role = case_role_decode(stored),
                                       .is_person = json_member_is(stored, "type", "person"),
                                       .is_dropped = json_member_flag(stored, "is_dropped"),
                                       .role_name = json_member_str(stored, "role"),
                                       .name = json_member_str(stored, "name"),
-                                      .number = json_member_str(stored, "id_number"),
+                                      .id_number = json_member_str(stored, "id_number"),
                                       .address = json_member_str(stored, "address"),
                                       .label = pool_copy_string(&l->pool, json_string_bytes(label)),
                                       .elements = json_object_get(stored, "elements")};
     POOL_APPEND(&l->pool, l->parties, &party);
 }
 
-static void add_item(struct filing_content *l, const json_t *stored)
+static void decode_and_add_evidence_item(struct filing_content *l, const json_t *stored)
 {
     const struct filed_evidence_item item = {.number = json_member_int(stored, "number"),
                                              .name = json_member_str(stored, "name"),
@@ -46,28 +46,28 @@ static void add_item(struct filing_content *l, const json_t *stored)
     POOL_APPEND(&l->pool, l->evidence, &item);
 }
 
-static void add_filed_asset(struct filing_content *l, json_t *stored)
+static void decode_and_add_asset(struct filing_content *l, json_t *stored)
 {
-    const struct filed_asset thing = {.number = json_member_int(stored, "number"),
-                                      .name = json_member_str(stored, "name"),
-                                      .kind = json_member_str(stored, "kind"),
-                                      .is_renewal = json_member_flag(stored, "is_renewal"),
-                                      .stored = stored};
-    POOL_APPEND(&l->pool, l->things, &thing);
+    const struct asset_to_freeze asset = {.number = json_member_int(stored, "number"),
+                                          .name = json_member_str(stored, "name"),
+                                          .kind = json_member_str(stored, "kind"),
+                                          .is_renewal = json_member_flag(stored, "is_renewal"),
+                                          .stored = stored};
+    POOL_APPEND(&l->pool, l->assets, &asset);
 }
 
 enum gz_err filing_content_decode(json_t *stored, struct filing_content *out)
 {
     out->stored = json_incref(stored);
-    out->roll = json_object_get(stored, "participants");
+    out->participants_json = json_object_get(stored, "participants");
     out->elements = json_object_get(stored, "elements");
     out->kind = json_member_str(stored, "kind");
     out->cause = json_member_str(stored, "cause");
     out->amount = json_member_str(stored, "amount");
     out->earlier_suit = json_member_str(stored, "earlier_suit");
-    JSON_EACH(one, out->roll) add_party(out, one);
-    JSON_EACH(one, json_object_get(stored, "evidence")) add_item(out, one);
-    JSON_EACH(one, json_object_get(stored, "things")) add_filed_asset(out, one);
+    JSON_EACH(one, out->participants_json) decode_and_add_party(out, one);
+    JSON_EACH(one, json_object_get(stored, "evidence")) decode_and_add_evidence_item(out, one);
+    JSON_EACH(one, json_object_get(stored, "things")) decode_and_add_asset(out, one);
     JSON_EACH(one, json_object_get(stored, "documents")) {
         const struct filed_document document = filed_document_decode(one);
         POOL_APPEND(&out->pool, out->documents, &document);
@@ -75,11 +75,11 @@ enum gz_err filing_content_decode(json_t *stored, struct filing_content *out)
     return pool_check_allocations(&out->pool);
 }
 
-enum gz_err filing_content_read(const struct court_desk *d, const struct filing_row *f,
+enum gz_err filing_content_read(const struct court_staff_context *d, const struct filing_row *f,
                                 struct filing_content *out)
 {
     DEFER(json_unref) json_t *stored = NULL;
-    TRY(desk_decrypt_filing_json(d, f, &stored));
+    TRY(staff_decrypt_filing_json(d, f, &stored));
     return filing_content_decode(stored, out);
 }
 
@@ -92,14 +92,14 @@ const struct filed_evidence_item *filing_content_evidence_item(const struct fili
 }
 
 const struct filed_party *filing_content_first_party(const struct filing_content *l,
-                                                     enum case_role               role)
+                                                     enum case_party_role         role)
 {
     POOL_EACH(party, l->parties)
         if (party->role == role) return party;
     return NULL;
 }
 
-json_t *filing_content_party_names(const struct filing_content *l, enum case_role role)
+json_t *filing_content_party_names(const struct filing_content *l, enum case_party_role role)
 {
     json_t *names = json_array();
     POOL_EACH(party, l->parties)

@@ -1,24 +1,24 @@
-/* A filing's JSON line (`Filing` in data/api/court.openapi.json), decoded into structs. Strings are
+/* Decodes a filing's JSON (`Filing` in data/api/court.openapi.json) into structs. Strings are
  * borrowed from the stored JSON, and are "" if the field is absent. */
 #pragma once
-#include "app/court/court_desk.h"
-#include "app/plaintiff_response_format.h"
+#include "app/court/court_staff_context.h"
+#include "app/plaintiff_responses.h"
 #include "litigation/memory_pool.h"
 
 struct filed_party {
-    int            place; /* 1-based position among the participants */
-    enum case_role role;  /* CASE_NO_PARTY for an agent */
-    bool           is_person;
+    int                  position; /* 1-based position among the participants */
+    enum case_party_role role;     /* CASE_NO_PARTY for an agent */
+    bool                 is_person;
     /* An amendment has dropped the party, who keeps his position in the list. */
-    bool           is_dropped;
-    const char    *role_name, *name, *number, *address;
-    const char    *label; /* the party's name on the court's pages (party_label.h) */
-    const json_t  *elements;
+    bool                 is_dropped;
+    const char          *role_name, *name, *id_number, *address;
+    const char   *label; /* the party's name on the court's pages (namesake_party_labels.h) */
+    const json_t *elements;
 };
 
 /* A document of the filing, or a file of a docket entry. */
 struct filed_document {
-    const char *slot, *name, *sm3;
+    const char *document_type, *name, *sm3;
 };
 struct filed_documents {
     struct filed_document *all;
@@ -30,11 +30,11 @@ struct filed_document filed_document_decode(const json_t *stored);
 struct filed_evidence_item {
     int64_t       number;
     const char   *name, *source, *proves, *sm3, *certificate;
-    const json_t *records; /* the certificates of the records that the item cites */
+    const json_t *records; /* the evidence certificates of the chain records that this item cites */
 };
 
 /* An asset that the plaintiff asks the court to preserve (freeze). */
-struct filed_asset {
+struct asset_to_freeze {
     int64_t     number;
     const char *name, *kind;
     bool        is_renewal;
@@ -44,8 +44,10 @@ struct filed_asset {
 /* The plaintiff's response to a defendant's document (plaintiff_response.h). */
 struct filed_response {
     struct defendant_document_ref key;
-    struct date                   came_on;
-    const char                   *stances; /* the plaintiff's positions, as display text */
+    struct date                   received_on;
+    /* Whether the plaintiff accepts the document's authenticity, legality and relevance, as display
+     * text */
+    const char                   *stances;
     const char                   *text;
     const char                   *sm3; /* the hash of the document that holds the response */
 };
@@ -53,32 +55,32 @@ struct filed_response {
 /* clang-format off */
 struct filing_content {
     json_t     *stored; /* the filing's JSON; an owned reference */
-    json_t     *roll;     /* the stored participants; may be NULL */
+    json_t     *participants_json;     /* the stored participants; may be NULL */
     json_t     *elements; /* the complaint's elements by name; may be NULL */
     const char *kind, *cause, *amount, *earlier_suit;
     struct filed_documents                           documents;
     struct { struct filed_party *all; size_t n; }    parties;
     struct { struct filed_evidence_item *all; size_t n; }     evidence;
-    struct { struct filed_asset *all; size_t n; }    things;
-    /* The plaintiff's responses; set only by current_filing_decode. */
+    struct { struct asset_to_freeze *all; size_t n; }    assets;
+    /* The plaintiff's responses; set only by merged_filing_decode. */
     struct { struct filed_response *all; size_t n; } responses;
-    struct pool pool;
+    struct memory_pool pool;
 };
 /* clang-format on */
-void filing_content_fini(struct filing_content *l); /* Use with DEFER. */
+void filing_content_fini(struct filing_content *l); /* Frees its contents. Use with DEFER. */
 
 /* Decodes a filing's JSON, and takes its own reference to `stored`. *out starts as {0}, and needs
  * filing_content_fini even after an error. */
 enum gz_err filing_content_decode(json_t *stored, struct filing_content *out);
 /* Decrypts and decodes the filing `f` as it was submitted, without supplements. */
-enum gz_err filing_content_read(const struct court_desk *d, const struct filing_row *f,
+enum gz_err filing_content_read(const struct court_staff_context *d, const struct filing_row *f,
                                 struct filing_content *out);
 
 /* Returns the item of evidence with this number, or NULL. */
 const struct filed_evidence_item *filing_content_evidence_item(const struct filing_content *l,
                                                                int64_t                      number);
-/* The first participant in this role. NULL: there is none. */
+/* Returns the filing's first participant in this role, or NULL if there is none. */
 const struct filed_party         *filing_content_first_party(const struct filing_content *l,
-                                                             enum case_role               role);
+                                                             enum case_party_role         role);
 /* Returns a new array of the names of the parties in this role who were not dropped. */
-json_t *filing_content_party_names(const struct filing_content *l, enum case_role role);
+json_t *filing_content_party_names(const struct filing_content *l, enum case_party_role role);

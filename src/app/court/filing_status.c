@@ -5,13 +5,13 @@
 
 #include "base/beijing.h"
 #include "base/text.h"
-#include "host/json_object_of.h"
+#include "host/json_object_builder.h"
 #include "host/json_ref.h"
-#include "store/court/court_action_details.h"
+#include "store/court/court_staff_action_history.h"
 
 #define QUIET_SINCE "quiet_since"
 
-static json_t *digest_json(const struct hash *h)
+static json_t *hash_to_hex_json(const struct hash *h)
 {
     char hex[2 * HASH_SIZE + 1];
     text_to_hex(BYTES_OF(h->b), hex);
@@ -20,7 +20,7 @@ static json_t *digest_json(const struct hash *h)
 
 json_t *filing_document_json(const char *slot, const char *name, const struct hash *sm3)
 {
-    return json_pack("{s:s, s:s, s:o}", "slot", slot, "name", name, "sm3", digest_json(sm3));
+    return json_pack("{s:s, s:s, s:o}", "slot", slot, "name", name, "sm3", hash_to_hex_json(sm3));
 }
 
 json_t *filing_status_new(const struct filing_row *f, struct bytes receipt, json_t *evidence)
@@ -28,7 +28,7 @@ json_t *filing_status_new(const struct filing_row *f, struct bytes receipt, json
     const struct time received = {f->received_ms / 1000,
                                   (int32_t)(f->received_ms % 1000) * 1000000};
     return JSON_OBJECT_OF(PUT("reference", f->reference), PUT("kind", f->kind),
-                          PUT("court", f->court), PUT("sm3", digest_json(&f->sm3)),
+                          PUT("court", f->court), PUT("sm3", hash_to_hex_json(&f->sm3)),
                           PUT("received_at", received), PUT("receipt", receipt),
                           PUT("evidence", evidence), PUT("docket", json_array()));
 }
@@ -38,29 +38,31 @@ json_t *filing_status_load(const struct filing_row *f)
     return json_parse(buf_bytes(&f->status));
 }
 
-enum gz_err filing_status_progress(const json_t *status, const json_t *roll,
-                                   struct court_progress *out)
+enum gz_err filing_status_decode_case_progress(const json_t *status, const json_t *parties_json,
+                                               struct court_case_progress *out)
 {
-    TRY(court_progress_decode(status, roll, out));
+    TRY(court_progress_decode(status, parties_json, out));
     if (out->state != 0) return GZ_OK;
     court_progress_fini(out);
     return GZ_CORRUPT;
 }
 
-json_t *docket_entry_json(const struct docket_draft *e)
+json_t *docket_entry_json(const struct docket_entry_draft *e)
 {
     char    at[TIME_TEXT_SIZE];
     json_t *entry =
         json_pack("{s:s, s:s, s:s, s:s*, s:s*, s:O*}", "at",
                   time_encode(e->at, BEIJING_MINUTES, at), "by", court_actor_name(e->by), "code",
                   e->code, "when", e->when, "text", e->text, "files", e->files);
-    if (e->more != NULL) (void)json_object_update_missing(entry, (json_t *)(uintptr_t)e->more);
+    if (e->extra_fields != NULL)
+        (void)json_object_update_missing(entry, (json_t *)(uintptr_t)e->extra_fields);
     return entry;
 }
 
-/* A decision also sets "takes_operative" in the status. Decisions entered by earlier versions of
- * the software lack this flag, so no judge is asked to confirm their operative part. */
-static enum gz_err add_entry(json_t *status, const struct docket_draft *e)
+/* Appends the entry to the status's docket. An entry that decides the claim also sets
+ * "takes_operative", so that a judge is asked to confirm the decision's operative part. Decisions
+ * entered by earlier software versions lack this flag. */
+static enum gz_err append_docket_entry(json_t *status, const struct docket_entry_draft *e)
 {
     json_t                   *entry = docket_entry_json(e);
     const struct docket_entry added = docket_entry_decode(entry);
@@ -70,35 +72,37 @@ static enum gz_err add_entry(json_t *status, const struct docket_draft *e)
                                               : GZ_OK;
 }
 
-/* Copies f's fields into the status, and removes the fields that belong only to another state. */
+/* Copies fields of the filing's database row into its status JSON, and removes status fields that
+ * do not apply in its current state. */
 static int copy_row_fields_to_status(const struct filing_row *f, json_t *status)
 {
     int failed = json_object_set_new(status, "version", json_integer((json_int_t)f->version));
-    failed |= json_object_set_new(status, "state", json_string(court_state_name(f->state)));
+    failed |= json_object_set_new(status, "state", json_string(court_filing_state_name(f->state)));
     failed |= json_object_set_new(status, "court", json_string(f->court));
-    if (f->accept_by > 0)
-        failed |=
-            json_object_set_new(status, "accept_by", json_of_date(date_of_days(f->accept_by)));
+    if (f->review_deadline_day > 0)
+        failed |= json_object_set_new(status, "accept_by",
+                                      json_of_date(date_of_days(f->review_deadline_day)));
     else (void)json_object_del(status, "accept_by");
     if (f->state != COURT_SUPPLEMENT_DUE) (void)json_object_del(status, "supplement");
     return failed;
 }
 
-/* A filing's version is derived from the clock. After a restore from an older backup, filers may
- * hold newer statuses than the database. New versions still exceed the filers' versions, even if
+/* Derives the filing's new version from the clock. After a restore from an older backup, filers may
+ * hold higher versions than the database. A clock-based version still exceeds theirs, even if
  * nobody noticed the restore. */
 static void advance_filing_version(struct filing_row *f, struct time at)
 {
     const uint64_t second = (uint64_t)at.s, ms = (uint64_t)time_to_ms(at);
     f->version = f->version < second ? second : f->version + 1;
-    if (f->place < ms) f->place = ms;
+    if (f->change_number < ms) f->change_number = ms;
 }
 
-static enum gz_err write_change(struct filing_row *f, json_t *status, const struct docket_draft *e)
+static enum gz_err apply_change_and_serialise(struct filing_row *f, json_t *status,
+                                              const struct docket_entry_draft *e)
 {
-    if (e->code != NULL) TRY(add_entry(status, e));
+    if (e->code != NULL) TRY(append_docket_entry(status, e));
     advance_filing_version(f, e->at);
-    if (f->state != COURT_RECEIVED) f->accept_by = 0;
+    if (f->state != COURT_RECEIVED) f->review_deadline_day = 0;
     if (copy_row_fields_to_status(f, status) != 0) return GZ_MEMORY;
     char *text = json_dumps(status, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;
@@ -108,18 +112,19 @@ static enum gz_err write_change(struct filing_row *f, json_t *status, const stru
     return added;
 }
 
-enum gz_err filing_status_change(struct filing_row *f, json_t *status, const struct docket_draft *e)
+enum gz_err filing_status_apply_change(struct filing_row *f, json_t *status,
+                                       const struct docket_entry_draft *e)
 {
     (void)json_object_del(status, QUIET_SINCE);
-    return write_change(f, status, e);
+    return apply_change_and_serialise(f, status, e);
 }
 
-enum gz_err filing_status_change_minor(struct filing_row *f, json_t *status,
-                                       const struct docket_draft *e)
+enum gz_err filing_status_apply_minor_change(struct filing_row *f, json_t *status,
+                                             const struct docket_entry_draft *e)
 {
     if (json_object_get(status, QUIET_SINCE) == NULL)
         TRY(json_put(status, QUIET_SINCE, json_integer((json_int_t)f->version)));
-    return write_change(f, status, e);
+    return apply_change_and_serialise(f, status, e);
 }
 
 bool filing_has_no_major_change_since(const struct filing_row *f, uint64_t version)
@@ -130,7 +135,8 @@ bool filing_has_no_major_change_since(const struct filing_row *f, uint64_t versi
     return since != 0 && since <= version;
 }
 
-enum gz_err filing_transfer(struct db *db, struct filing_row *f, struct bytes court, struct time at)
+enum gz_err filing_transfer_to_court(struct db *db, struct filing_row *f, struct bytes court,
+                                     struct time at)
 {
     const struct filing_transfer t = {f->id, time_to_ms(at), bytes_str(f->court), court};
     TRY(filing_transfer_add(db, &t));

@@ -1,9 +1,10 @@
 #include "app/evidence/batch_reading.h"
 
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 
-/* An amount is a JSON string, so its quotes are cut off before decoding. */
+/* Adds a row's amounts to the totals. Each amount is a JSON string, so its quotes are removed
+ * before it is decoded. */
 enum gz_err batch_reading_add(struct batch_reading *r, const struct intake_item *item)
 {
     r->rows++;

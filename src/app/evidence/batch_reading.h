@@ -11,7 +11,8 @@
 /* The running totals of a file. Initialise with {0}. */
 struct batch_reading {
     uint64_t     rows;
-    struct money sums[CATALOG_FIELDS_MAX]; /* Indexed like the kind's fields. */
+    /* The total of each amount field, by the field's index. */
+    struct money sums[CATALOG_FIELDS_MAX];
 };
 /* Adds one row to the totals. Call it for each row that is recorded now or was recorded earlier. */
 enum gz_err batch_reading_add(struct batch_reading *r, const struct intake_item *item);

@@ -6,8 +6,8 @@
 #include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
-#include "intake/file_rows.h"
+#include "host/json_type_conversions.h"
+#include "intake/raw_batch_rows.h"
 #include "intake/header_text.h"
 #include "intake/workbook.h"
 
@@ -23,22 +23,23 @@ void batch_report_fini(struct batch_report *r)
 
 /* --- collecting errors and warnings ----------------------------------------------------------- */
 
-/* Returns the report's row for this line, adding it if needed. NULL: the row limit is reached. */
-static json_t *row_of(json_t *rows, unsigned line)
+/* Returns the report's row for this line of the batch file, and adds it if needed. NULL: the row
+ * limit is reached. */
+static json_t *find_or_add_report_row(json_t *rows, unsigned line_number)
 {
     const size_t n = json_array_size(rows);
     json_t      *last = json_array_get(rows, n - 1);
-    if (n > 0 && json_member_int(last, "line") == line) return last;
+    if (n > 0 && json_member_int(last, "line") == line_number) return last;
     if (n == REPORT_ROWS_MAX) return NULL;
-    last = json_pack("{s:i, s:[]}", "line", (int)line, "defects");
+    last = json_pack("{s:i, s:[]}", "line", (int)line_number, "defects");
     return json_array_append_new(rows, last) == 0 ? last : NULL;
 }
 
-static enum gz_err add_defect_to_report_row(json_t **rows, const struct intake_defect *d)
+static enum gz_err add_error_to_report_row(json_t **rows, const struct intake_defect *d)
 {
     if (*rows == NULL) *rows = json_array();
     if (*rows == NULL) return GZ_MEMORY;
-    json_t *row = row_of(*rows, d->line);
+    json_t *row = find_or_add_report_row(*rows, d->line);
     if (row == NULL) return GZ_OK;
     json_t *defects = json_object_get(row, "defects");
     return json_append(defects, json_pack("{s:o, s:s, s:s}", "column", json_of_bytes(d->column),
@@ -47,25 +48,27 @@ static enum gz_err add_defect_to_report_row(json_t **rows, const struct intake_d
 
 enum gz_err batch_report_defect(struct batch_report *r, const struct intake_defect *d)
 {
-    return add_defect_to_report_row(&r->rows, d);
+    return add_error_to_report_row(&r->rows, d);
 }
 
 enum gz_err batch_report_notice(struct batch_report *r, const struct intake_defect *n)
 {
-    return add_defect_to_report_row(&r->noticed, n);
+    return add_error_to_report_row(&r->noticed, n);
 }
 
-/* --- the cells of the reported rows ----------------------------------------------------------- */
+/* --- copying the cells of faulty rows from the batch file into the report --------------------- */
 
-static enum gz_err add_cells(json_t *into, const char *name, const struct file_row *row)
+static enum gz_err add_row_cells_to_json(json_t *object, const char *key,
+                                         const struct raw_batch_row *row)
 {
     json_t *cells = json_array();
-    TRY(json_put(into, name, cells));
+    TRY(json_put(object, key, cells));
     for (size_t i = 0; i < row->n; i++) TRY(json_append(cells, json_of_bytes(row->cells[i])));
     return GZ_OK;
 }
 
-/* A header in the file may include a unit or an asterisk, which the mapping's column name lacks. */
+/* Whether a header cell of the batch file names this column. The cell may also have a unit or an
+ * asterisk, which the configured column name lacks. */
 static bool header_matches_column(struct bytes header, const char *column)
 {
     const struct bytes name = bytes_str(column);
@@ -73,7 +76,7 @@ static bool header_matches_column(struct bytes header, const char *column)
 }
 
 /* Sets each error's "cell" to the index of the column that the error names, or to null. */
-static enum gz_err set_defect_columns(json_t *row, const struct file_row *columns)
+static enum gz_err set_error_cell_indexes(json_t *row, const struct raw_batch_row *columns)
 {
     JSON_EACH(defect, json_object_get(row, "defects")) {
         const char *column = json_string_value(json_object_get(defect, "column"));
@@ -86,9 +89,9 @@ static enum gz_err set_defect_columns(json_t *row, const struct file_row *column
     return GZ_OK;
 }
 
-/* --- the workbook of rejected rows ------------------------------------------------------------ */
+/* --- writing the rejected rows to a spreadsheet that can be corrected ------------------------- */
 
-static bool is_wrong(const json_t *row, size_t cell)
+static bool cell_has_error(const json_t *row, size_t cell)
 {
     JSON_EACH(defect, json_object_get(row, "defects")) {
         const json_t *place = json_object_get(defect, "cell");
@@ -97,65 +100,68 @@ static bool is_wrong(const json_t *row, size_t cell)
     return false;
 }
 
-static enum gz_err add_note(struct buf *sheet, const json_t *row, const char *more)
+static enum gz_err add_error_note_cell(struct buf *sheet, const json_t *row, const char *suffix)
 {
     DEFER(buf_fini) struct buf note = {0};
     size_t                     at;
     const json_t              *defect;
     json_array_foreach(json_object_get(row, "defects"), at, defect) {
         const char *column = json_string_value(json_object_get(defect, "column"));
-        const char *says = json_string_value(json_object_get(defect, "says"));
+        const char *message = json_string_value(json_object_get(defect, "says"));
         if (at > 0) TRY(buf_add_str(&note, "；"));
-        TRY(buf_add_all(&note, column, column[0] == 0 ? "" : "：", says));
+        TRY(buf_add_all(&note, column, column[0] == 0 ? "" : "：", message));
     }
-    TRY(buf_add_str(&note, more));
+    TRY(buf_add_str(&note, suffix));
     return workbook_add_cell(sheet, buf_bytes(&note), WORKBOOK_NOTE);
 }
 
 /* Writes a rejected row and its error note. If the row has more or fewer cells than the header, the
  * note goes further right than the note column, so that the row is rejected again until someone
  * aligns its cells. */
-static enum gz_err write_row(struct buf *sheet, const json_t *row, const struct file_row *found,
-                             size_t columns)
+static enum gz_err write_rejected_row_to_sheet(struct buf *sheet, const json_t *row,
+                                               const struct raw_batch_row *source_row,
+                                               size_t                      columns_n)
 {
-    const bool fits = found->n == columns;
-    size_t     end = found->n > columns ? found->n : columns;
-    for (size_t i = 0; i < found->n; i++)
-        TRY(workbook_add_cell(sheet, found->cells[i],
-                              is_wrong(row, i) ? WORKBOOK_WRONG : WORKBOOK_PLAIN));
+    const bool fits = source_row->n == columns_n;
+    size_t     end = source_row->n > columns_n ? source_row->n : columns_n;
+    for (size_t i = 0; i < source_row->n; i++)
+        TRY(workbook_add_cell(sheet, source_row->cells[i],
+                              cell_has_error(row, i) ? WORKBOOK_INVALID : WORKBOOK_PLAIN));
     end += !fits;
-    for (size_t i = found->n; i < end; i++)
+    for (size_t i = source_row->n; i < end; i++)
         TRY(workbook_add_cell(sheet, (struct bytes){0}, WORKBOOK_PLAIN));
-    TRY(add_note(sheet, row, fits ? "" : "。各列对齐后，请删去这一格"));
+    TRY(add_error_note_cell(sheet, row, fits ? "" : "。各列对齐后，请删去这一格"));
     return workbook_end_row(sheet);
 }
 
-static enum gz_err write_head(struct buf *sheet, const struct file_row *columns)
+static enum gz_err write_sheet_header_row(struct buf *sheet, const struct raw_batch_row *columns)
 {
-    TRY(workbook_begin(sheet, columns->n + 1));
+    TRY(workbook_begin_sheet(sheet, columns->n + 1));
     for (size_t i = 0; i < columns->n; i++)
-        TRY(workbook_add_cell(sheet, columns->cells[i], WORKBOOK_HEAD));
+        TRY(workbook_add_cell(sheet, columns->cells[i], WORKBOOK_HEADER));
     TRY(workbook_add_cell(sheet, BYTES_LIT(REPORT_NOTE), WORKBOOK_NOTE));
     return workbook_end_row(sheet);
 }
 
-/* Adds each row's cells from the file, and writes the row to `sheet` unless that is NULL. Rows
- * beyond the size limit are dropped. */
-static enum gz_err add_rows(json_t *rows, struct file_rows *file, const struct file_row *columns,
-                            struct buf *sheet)
+/* Copies the cells of each rejected or warned row from the batch file into the report. Also writes
+ * the row to the spreadsheet `sheet`, unless that is NULL. Rows beyond the size limit are
+ * dropped. */
+static enum gz_err copy_source_cells_to_report_rows(json_t *rows, struct raw_batch_row_reader *file,
+                                                    const struct raw_batch_row *columns,
+                                                    struct buf                 *sheet)
 {
     size_t  at;
     json_t *row;
     json_array_foreach(rows, at, row) {
-        const struct file_row *found;
-        const json_int_t       line = json_member_int(row, "line");
+        const struct raw_batch_row *found;
+        const json_int_t            line = json_member_int(row, "line");
         if (sheet != NULL && sheet->n > REPORT_SIZE_MAX) break;
-        const enum gz_err e = file_rows_find_by_line(file, (unsigned)line, &found);
+        const enum gz_err e = raw_batch_rows_find_by_line(file, (unsigned)line, &found);
         if (e == GZ_MISSING) break;
         TRY(e);
-        TRY(add_cells(row, "cells", found));
-        TRY(set_defect_columns(row, columns));
-        if (sheet != NULL) TRY(write_row(sheet, row, found, columns->n));
+        TRY(add_row_cells_to_json(row, "cells", found));
+        TRY(set_error_cell_indexes(row, columns));
+        if (sheet != NULL) TRY(write_rejected_row_to_sheet(sheet, row, found, columns->n));
     }
     while (json_array_size(rows) > at) (void)json_array_remove(rows, json_array_size(rows) - 1);
     return GZ_OK;
@@ -170,39 +176,41 @@ static enum gz_err add_control_totals(const struct batch_report *r, json_t *out)
     return json_put(out, "control", control);
 }
 
-static enum gz_err fill_rejected_rows(const struct batch_report *r, const struct mapping *m,
-                                      struct bytes content, json_t *out, struct buf *mend)
+static enum gz_err add_rejected_rows_to_report(const struct batch_report *r,
+                                               const struct mapping *m, struct bytes content,
+                                               json_t *out, struct buf *workbook)
 {
-    DEFER(wiped_buf_fini) struct buf         sheet = {0};
-    DEFER(file_rows_close) struct file_rows *file = NULL;
-    const struct file_row                   *columns;
+    DEFER(wiped_buf_fini) struct buf                         sheet = {0};
+    DEFER(raw_batch_rows_close) struct raw_batch_row_reader *file = NULL;
+    const struct raw_batch_row                              *columns;
     if (json_array_size(r->rows) == 0) return GZ_OK;
-    TRY(file_rows_open(m, content, &file, &columns));
-    TRY(add_cells(out, "columns", columns));
-    TRY(write_head(&sheet, columns));
-    TRY(add_rows(r->rows, file, columns, &sheet));
-    TRY(workbook_write(&sheet, (struct workbook_write_options){.name = "待改"}, mend));
+    TRY(raw_batch_rows_open(m, content, &file, &columns));
+    TRY(add_row_cells_to_json(out, "columns", columns));
+    TRY(write_sheet_header_row(&sheet, columns));
+    TRY(copy_source_cells_to_report_rows(r->rows, file, columns, &sheet));
+    TRY(workbook_write_xlsx(&sheet, (struct workbook_write_options){.sheet_name = "待改"},
+                            workbook));
     return json_object_set(out, "rows", r->rows) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-static enum gz_err fill_warned_rows(const struct batch_report *r, const struct mapping *m,
-                                    struct bytes content, json_t *out)
+static enum gz_err add_warned_rows_to_report(const struct batch_report *r, const struct mapping *m,
+                                             struct bytes content, json_t *out)
 {
-    DEFER(file_rows_close) struct file_rows *file = NULL;
-    const struct file_row                   *columns;
+    DEFER(raw_batch_rows_close) struct raw_batch_row_reader *file = NULL;
+    const struct raw_batch_row                              *columns;
     if (json_array_size(r->noticed) == 0) return GZ_OK;
-    TRY(file_rows_open(m, content, &file, &columns));
-    TRY(add_cells(out, "columns", columns));
-    TRY(add_rows(r->noticed, file, columns, NULL));
+    TRY(raw_batch_rows_open(m, content, &file, &columns));
+    TRY(add_row_cells_to_json(out, "columns", columns));
+    TRY(copy_source_cells_to_report_rows(r->noticed, file, columns, NULL));
     return json_object_set(out, "noticed", r->noticed) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-/* --- encrypting and storing ------------------------------------------------------------------- */
+/* --- encrypting and storing the report on a batch file ---------------------------------------- */
 
-static struct bytes report_encryption_context(int64_t delivery_id, const char *what,
+static struct bytes report_encryption_context(int64_t delivery_id, const char *part_name,
                                               char text[ABOUT_SIZE])
 {
-    (void)snprintf(text, ABOUT_SIZE, "delivery %lld %s", (long long)delivery_id, what);
+    (void)snprintf(text, ABOUT_SIZE, "delivery %lld %s", (long long)delivery_id, part_name);
     return bytes_str(text);
 }
 
@@ -218,53 +226,54 @@ static enum gz_err encrypt_batch_report(const struct bank *bank, struct db *db,
                        wrapped));
     TRY(vault_seal(&key, report_encryption_context(d->id, "text", name), text, &sealed_text));
     TRY(vault_seal(&key, report_encryption_context(d->id, "file", name), file, &sealed_file));
-    const struct delivery_error_report report = {.delivery_id = d->id,
-                                                 .until_ms =
-                                                     d->ended_ms + REPORT_DAYS * (int64_t)DAY_MS,
-                                                 .wrapped_key = BYTES_OF(wrapped),
-                                                 .text = buf_bytes(&sealed_text),
-                                                 .file = buf_bytes(&sealed_file)};
-    return delivery_add_error_report(db, &report);
+    const struct batch_file_error_report report = {.delivery_id = d->id,
+                                                   .expires_ms =
+                                                       d->ended_ms + REPORT_DAYS * (int64_t)DAY_MS,
+                                                   .wrapped_key = BYTES_OF(wrapped),
+                                                   .text = buf_bytes(&sealed_text),
+                                                   .bad_rows_file = buf_bytes(&sealed_file)};
+    return batch_file_delivery_add_error_report(db, &report);
 }
 
 enum gz_err batch_report_store(const struct batch_report *r, const struct bank *bank, struct db *db,
                                const struct mapping *m, struct bytes content,
                                const struct delivery *d)
 {
-    DEFER(wiped_buf_fini) struct buf text = {0}, mend = {0};
+    DEFER(wiped_buf_fini) struct buf text = {0}, workbook = {0};
     DEFER(json_unref)
     json_t *out = json_pack("{s:[], s:[], s:[], s:n}", "columns", "rows", "noticed", "control");
     if (out == NULL) return GZ_MEMORY;
     if (r->reading != NULL && json_object_set(out, "read_as", r->reading) != 0) return GZ_MEMORY;
     TRY(add_control_totals(r, out));
-    TRY(fill_rejected_rows(r, m, content, out, &mend));
-    TRY(fill_warned_rows(r, m, content, out));
+    TRY(add_rejected_rows_to_report(r, m, content, out, &workbook));
+    TRY(add_warned_rows_to_report(r, m, content, out));
     const size_t n = json_dumpb(out, NULL, 0, JSON_COMPACT);
     TRY(buf_reserve(&text, n));
     text.n = json_dumpb(out, (char *)text.p, n, JSON_COMPACT);
-    return encrypt_batch_report(bank, db, d, buf_bytes(&text), buf_bytes(&mend));
+    return encrypt_batch_report(bank, db, d, buf_bytes(&text), buf_bytes(&workbook));
 }
 
-/* --- reading ---------------------------------------------------------------------------------- */
+/* --- reading a stored report ------------------------------------------------------------------ */
 
 static enum gz_err decrypt_batch_report(const struct bank *bank, struct db *db, int64_t id,
-                                        const char *what, int64_t *until_ms, struct buf *out)
+                                        const char *part_name, int64_t *until_ms, struct buf *out)
 {
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
     DEFER(vault_key_fini) struct vault_key key;
     DEFER(buf_fini) struct buf             sealed = {0};
-    const bool                             is_text = strcmp(what, "text") == 0;
-    struct delivery_error_report           report;
+    const bool                             is_text = strcmp(part_name, "text") == 0;
+    struct batch_file_error_report         report;
     uint8_t                                wrapped[DELIVERY_KEY_MAX];
     char                                   name[ABOUT_SIZE];
-    TRY(delivery_get_error_report(db, id, &report, wrapped, is_text ? &sealed : NULL,
-                                  is_text ? NULL : &sealed));
+    TRY(batch_file_delivery_get_error_report(db, id, &report, wrapped, is_text ? &sealed : NULL,
+                                             is_text ? NULL : &sealed));
     const struct time now = clock_now();
-    if (report.until_ms <= now.s * 1000) return GZ_MISSING;
-    *until_ms = report.until_ms;
+    if (report.expires_ms <= now.s * 1000) return GZ_MISSING;
+    *until_ms = report.expires_ms;
     TRY(vault_key_unwrap(bank->identity, report_encryption_context(id, "key", name),
                          report.wrapped_key, &key));
-    return vault_unseal(&key, report_encryption_context(id, what, name), buf_bytes(&sealed), out);
+    return vault_unseal(&key, report_encryption_context(id, part_name, name), buf_bytes(&sealed),
+                        out);
 }
 
 enum gz_err batch_report_read(const struct bank *bank, struct db *db, int64_t delivery_id,

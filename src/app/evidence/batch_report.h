@@ -13,20 +13,23 @@
 
 enum {
     REPORT_DAYS = 7,
-    REPORT_ROWS_MAX = 10000,            /* Further rows are counted but not kept. */
-    REPORT_SIZE_MAX = 32 * 1024 * 1024, /* Bytes of the sheet; further rows are not kept. */
+    REPORT_ROWS_MAX = 10000, /* Further rows are counted but not kept. */
+    /* Maximum bytes of the spreadsheet of rejected rows; further rows are dropped. */
+    REPORT_SIZE_MAX = 32 * 1024 * 1024,
 };
 
 /* The errors and warnings that are gathered while a batch file is read. Initialise with {0}. */
 struct batch_report {
     /* Rejected rows: [{"line", "defects": [{"column", "code", "says"}]}] */
     json_t              *rows;
-    json_t              *noticed; /* Recorded rows with warnings, in the format of `rows`. */
-    struct control_total control; /* The file's control totals, if its mapping needs them. */
+    /* Accepted rows that have warnings, in the same format as `rows`. */
+    json_t              *noticed;
+    /* The row count and sum that the file states, if its column mapping needs them. */
+    struct control_total control;
     bool                 has_control;
     json_t              *reading; /* How the file was interpreted (batch_reading.h). */
 };
-void        batch_report_fini(struct batch_report *r); /* Use with DEFER. */
+void        batch_report_fini(struct batch_report *r); /* Frees its contents. Use with DEFER. */
 enum gz_err batch_report_defect(struct batch_report *r, const struct intake_defect *d);
 enum gz_err batch_report_notice(struct batch_report *r, const struct intake_defect *n);
 /* Encrypts and stores the report. The cells of its rows are taken from `content`, the batch file.

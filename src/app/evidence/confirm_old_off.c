@@ -5,19 +5,19 @@
 #include "store/evidence/audit.h"
 #include "store/litigation/court_sync_state.h"
 
-/* Forces a full read of the court's list of filings, because the other copy of this bank's system
- * may have filed suits until it was shut down. */
+/* Forces a full read of the court's list of filings, because the other instance of this bank's
+ * system may have filed suits until it was shut down. */
 static enum gz_err force_reread_of_court_filings(struct db *db)
 {
     DEFER(court_sync_state_fini) struct court_sync_state feed = {0};
     TRY(court_sync_state_get(db, &feed));
-    if (feed.whole_ms == 0) return GZ_OK;
-    feed.whole_ms = 0;
+    if (feed.full_read_ms == 0) return GZ_OK;
+    feed.full_read_ms = 0;
     return court_sync_state_set(db, &feed);
 }
 
-static enum gz_err audit_confirmation(struct db *db, const struct comeback *c, struct bytes by,
-                                      struct time now)
+static enum gz_err audit_other_instance_off_confirmation(struct db *db, const struct comeback *c,
+                                                         struct bytes by, struct time now)
 {
     DEFER(buf_fini) struct buf detail = {0};
     char                       text[TIME_TEXT_SIZE];
@@ -40,6 +40,7 @@ enum gz_err confirm_old_off(const char *folder, struct db *db, struct bytes by, 
     TRY(comeback_read(folder, &c));
     if (c.noticed_s == 0) return GZ_MISSING;
     if (!comeback_waits(&c)) return GZ_CONFLICT;
-    TRY(audit_confirmation(db, &c, by, now)); /* Audit the confirmation before it takes effect. */
-    return comeback_confirm_old_copy_stopped(folder, now.s);
+    TRY(audit_other_instance_off_confirmation(
+        db, &c, by, now)); /* Audit the confirmation before it takes effect. */
+    return comeback_confirm_old_instance_stopped(folder, now.s);
 }

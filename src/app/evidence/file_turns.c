@@ -9,14 +9,14 @@ void file_turns_init(struct file_turns *t)
 {
     *t = (struct file_turns){.drawn = 0};
     pthread_mutex_init(&t->lock, NULL);
-    pthread_cond_init(&t->news, NULL);
+    pthread_cond_init(&t->ticket_served, NULL);
     pthread_mutex_init(&t->large, NULL);
 }
 
 void file_turns_fini(struct file_turns *t)
 {
     pthread_mutex_destroy(&t->large);
-    pthread_cond_destroy(&t->news);
+    pthread_cond_destroy(&t->ticket_served);
     pthread_mutex_destroy(&t->lock);
 }
 
@@ -27,7 +27,7 @@ struct file_turns *file_turns_take(struct file_turns *t)
     if (t == NULL) return NULL;
     pthread_mutex_lock(&t->lock);
     const uint64_t mine = t->drawn++;
-    while (t->served != mine) pthread_cond_wait(&t->news, &t->lock);
+    while (t->served != mine) pthread_cond_wait(&t->ticket_served, &t->lock);
     pthread_mutex_unlock(&t->lock);
     return t;
 }
@@ -37,11 +37,11 @@ void file_turns_give(struct file_turns **t)
     if (*t == NULL) return;
     pthread_mutex_lock(&(*t)->lock);
     (*t)->served++;
-    pthread_cond_broadcast(&(*t)->news);
+    pthread_cond_broadcast(&(*t)->ticket_served);
     pthread_mutex_unlock(&(*t)->lock);
 }
 
-/* A missing file counts as small, since it is rejected at once. */
+/* Whether a batch file is small. A missing file counts as small, since it is rejected at once. */
 static bool file_is_small(const char *path)
 {
     struct stat s;
@@ -60,7 +60,7 @@ void file_turns_give_large(struct file_turns **t)
     if (*t != NULL) pthread_mutex_unlock(&(*t)->large);
 }
 
-static bool depends_on_earlier_rows(const struct mapping *m)
+static bool rows_depend_on_earlier_rows(const struct mapping *m)
 {
     return m->corrects_field >= 0 || bytes_eq(m->kind->name, BYTES_LIT(ANNOTATION_KIND)) ||
            consent_concerns(&(struct intake_item){.kind = m->kind});
@@ -68,5 +68,5 @@ static bool depends_on_earlier_rows(const struct mapping *m)
 
 bool file_may_pass(const struct mapping *m, const char *path)
 {
-    return (m == NULL || !depends_on_earlier_rows(m)) && file_is_small(path);
+    return (m == NULL || !rows_depend_on_earlier_rows(m)) && file_is_small(path);
 }

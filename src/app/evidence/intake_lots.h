@@ -10,8 +10,8 @@ struct intake_lots {
     struct db              *db;
     struct record_pipeline *pipeline;
 };
-/* Records the group in one transaction and fills in each request's answer and record. GZ_CONFLICT:
- * an event or an idempotency key is already known. An error does not identify the request that
- * caused it. */
+/* Records all n intake requests in one transaction, and fills in each request's answer and record.
+ * GZ_CONFLICT: an event or an idempotency key is already known. An error does not identify the
+ * request that caused it. */
 enum gz_err intake_lots_record(const struct intake_lots *l, struct intake_request **group,
                                size_t n);

@@ -4,13 +4,13 @@
 #include "host/file.h"
 #include "host/host.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 #include "intake/batch_file.h"
 #include "intake/control_total.h"
 
 static enum gz_err unreadable_file_preview(const char *reason, json_t **out)
 {
-    return json_store_or_memory_error(
+    return json_assign_or_fail_if_null(
         out, json_pack("{s:i, s:s, s:n}", "refused", 0, "reason", reason, "read_as"));
 }
 
@@ -24,7 +24,8 @@ static enum gz_err check_and_strip_control_totals(struct batch_text     *text,
     return control_total_check(&text->mapping, (struct bytes){0}, &text->rows, differs);
 }
 
-static enum gz_err count_rows(struct batch_file *file, const struct batch_text *text, json_t **out)
+static enum gz_err build_batch_preview_json(struct batch_file *file, const struct batch_text *text,
+                                            json_t **out)
 {
     DEFER(json_unref) json_t *read_as = NULL;
     struct batch_reading      reading = {0};
@@ -50,7 +51,7 @@ enum gz_err look_at_batch(const struct mapping *m, const char *path, const char 
     DEFER(batch_file_close) struct batch_file *file = NULL;
     struct batch_refusal                       why = {0};
     struct control_defect                      differs;
-    enum gz_err e = m->spreadsheet ? file_read(path, LOOK_SIZE_MAX, &content) : GZ_LIMIT;
+    enum gz_err e = m->spreadsheet ? file_read(path, PREVIEW_SIZE_MAX, &content) : GZ_LIMIT;
     *out = json_null();
     if (e == GZ_LIMIT) return GZ_OK;
     TRY(e);
@@ -62,5 +63,5 @@ enum gz_err look_at_batch(const struct mapping *m, const char *path, const char 
     e = batch_file_open(&text.mapping, text.rows, folder, clock_now(), &file, &why);
     if (e == GZ_MALFORMED || e == GZ_LIMIT) return unreadable_file_preview(why.hint, out);
     TRY(e);
-    return count_rows(file, &text, out);
+    return build_batch_preview_json(file, &text, out);
 }

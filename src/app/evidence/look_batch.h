@@ -4,11 +4,12 @@
 
 #include "intake/catalog.h"
 
-enum { LOOK_SIZE_MAX = 8 * 1024 * 1024 /* Bytes. A larger file would keep the user waiting. */ };
+enum { PREVIEW_SIZE_MAX = 8 * 1024 * 1024 /* Bytes. A larger file would keep the user waiting. */ };
 
-/* Previews the import of a batch file as {"refused": the number of invalid rows, "reason": why the
- * file is unreadable, or "", "read_as": batch_reading_json of the valid rows, or null if it is
- * unreadable}. *out is JSON null if there is no preview: for a file that a program wrote, and for a
- * large file. `folder` holds the originals of the file at `path`. */
+/* Previews the import of the batch file at `path`, whose originals are in `folder`. *out has:
+ * - "refused": the number of invalid rows;
+ * - "reason": why the file is unreadable, or "";
+ * - "read_as": how the valid rows were interpreted (batch_reading_json), or null if unreadable.
+ * *out is JSON null for a large file, and for one that is not a spreadsheet. */
 enum gz_err look_at_batch(const struct mapping *m, const char *path, const char *folder,
                           json_t **out);

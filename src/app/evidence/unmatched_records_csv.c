@@ -4,25 +4,25 @@
 #include <unistd.h>
 
 #include "app/evidence/result_file.h"
-#include "app/loan/find_unmatched_records.h"
+#include "app/loan/find_unmatched_loan_records.h"
 #include "host/file.h"
 
-static enum gz_err add_unmatched_csv_row(const struct unmatched_record *s, struct buf *text)
+static enum gz_err add_unmatched_csv_row(const struct unmatched_loan_record *s, struct buf *text)
 {
-    const struct unmatched_record_message *words = unmatched_record_message_of(s->reason);
-    const char *const cells[] = {s->origin.source, s->origin.batch, s->origin.number, words->code,
-                                 words->says};
+    const struct unmatched_record_message *message = unmatched_record_message_of(s->reason);
+    const char *const cells[] = {s->origin.source, s->origin.batch, s->origin.number, message->code,
+                                 message->explanation};
     if (text->n == 0) TRY(buf_add_str(text, "\xef\xbb\xbf来源,文件,事件编号,代码,说明,办法\r\n"));
     for (size_t i = 0; i < COUNT_OF(cells); i++)
         TRY(result_file_add_cell(text, bytes_str(cells[i]), ","));
-    return result_file_add_cell(text, bytes_str(words->remedy), "\r\n");
+    return result_file_add_cell(text, bytes_str(message->remedy), "\r\n");
 }
 
 static enum gz_err add_unmatched_csv_rows(struct db *db, int64_t until_ms, struct buf *text)
 {
-    struct unmatched_query  q = {.until_ms = until_ms};
-    struct unmatched_record s;
-    for (size_t n = 0; n < UNMATCHED_FILE_ROWS_MAX; q.after = s.record_id) {
+    struct unmatched_record_filter q = {.until_ms = until_ms};
+    struct unmatched_loan_record   s;
+    for (size_t n = 0; n < UNMATCHED_FILE_ROWS_MAX; q.after_id = s.record_id) {
         const enum gz_err e = unmatched_record_next(db, &q, &s);
         if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
         if (s.origin.batch[0] == 0) continue;

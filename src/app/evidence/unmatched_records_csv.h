@@ -1,6 +1,7 @@
-/* Writes strays.csv, the list of unmatched records, next to the result files of the watched folder.
- * Senders to that folder wait for no response, and a record is only known to be unmatched once the
- * night's files are in. Like a result file, it repeats no field values. */
+/* Writes strays.csv, the list of records that name an unknown contract or loan note. It goes next
+ * to the result files of the folder that is watched for batch files. Systems that drop files there
+ * wait for no response, and a record is only known to be unmatched once all of the night's files
+ * have arrived. Like a result file, the list contains no field values. */
 #pragma once
 #include "store/db/db.h"
 

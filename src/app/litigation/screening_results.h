@@ -1,31 +1,32 @@
 /* The results of screening, which checks whether the bank can sue on a loan. The kinds of result
- * are in litigation/screening_result.h. */
+ * are in litigation/prefiling_screening_results.h. */
 #pragma once
 #include <jansson.h>
 
-#include "litigation/screening_result.h"
+#include "litigation/prefiling_screening_results.h"
 #include "litigation/memory_pool.h"
 
 enum { DECISION_MAX = 400 }; /* the most bytes in an officer's reason for an override */
 
 struct screening_result {
-    enum screening_code  id;
-    enum screening_level level;
+    enum screening_finding_code id;
+    enum screening_severity     level;
     /* An officer who gives a reason can turn this blocking result into a warning. */
-    bool                 can_decide;
-    const char          *place, *title, *reason, *effect, *remedy;
-    const char          *words;    /* reason and remedy in one line */
-    const char          *decision; /* the officer's reason for an override; NULL if there is none */
+    bool                        can_override;
+    const char                 *place, *title, *reason, *effect, *remedy;
+    const char                 *message; /* reason and remedy in one line */
+    const char *override_reason; /* the officer's reason for an override; NULL if there is none */
 
-    /* What the screening result is about. A string is "" and a list is NULL if it does not
-     * apply. */
-    const char *note, *guarantor, *lacks, *evidence_kind, *evidence_about, *evidence_id;
+    /* The loan note, guarantor or evidence that the screening result is about. A string that does
+     * not apply is "", and a list is NULL. */
+    const char *note, *guarantor, *missing_field_label, *evidence_kind, *evidence_about,
+        *evidence_id;
     const char *party;   /* the name of the defendant whom the result's message mentions */
     json_t     *records; /* owned; the evidence numbers of the records concerned */
     /* For contradicting records, an owned array with the {"value","source"} of each. */
     json_t     *values;
 
-    json_t *kept; /* owned; this result as a draft suit has stored it, or NULL */
+    json_t *stored_json; /* owned; this result as a draft suit has stored it, or NULL */
 };
 
 struct screening_results {
@@ -33,29 +34,30 @@ struct screening_results {
     struct screening_result *all;
     size_t                   n;
     /* The numbers of blocking results and of warnings. Informational results count as neither. */
-    size_t                   stops, warnings;
-    bool                     is_checked; /* the checks of the court documents have also run */
-    struct pool              pool;       /* owns the texts */
+    size_t                   blocking_n, warnings_n;
+    /* True if the suit's court documents have been validated too. */
+    bool                     is_checked;
+    struct memory_pool       pool; /* Owns the strings of the screening results. */
 };
 void screening_results_fini(struct screening_results *f); /* Wipes and frees; use with DEFER. */
 
-/* Adds a screening result with the standard message for its kind `id`. `fill` has the values for
- * the message's placeholders. */
-enum gz_err screening_results_add(struct screening_results *f, enum screening_code id,
-                                  const struct bytes *fill);
+/* Adds a screening result with the standard message for its kind `id`. `message_args` has the
+ * values for the message's placeholders. */
+enum gz_err screening_results_add(struct screening_results *f, enum screening_finding_code id,
+                                  const struct bytes *message_args);
 /* Adds a screening result with the caller's texts. If `remedy` is NULL, the standard remedy is
  * used. */
-enum gz_err screening_results_add_text(struct screening_results *f, enum screening_code id,
+enum gz_err screening_results_add_text(struct screening_results *f, enum screening_finding_code id,
                                        struct bytes reason, const char *remedy);
 /* Adds a screening result from the JSON that a draft suit has stored. Older drafts stored only
  * "code" and "words" (the message). GZ_CORRUPT: the code is unknown. */
 enum gz_err screening_results_add_stored(struct screening_results *f, json_t *row);
 
 /* Returns the screening result that was just added, so that the caller can set what it is about. */
-struct screening_result       *screening_results_last(const struct screening_results *f);
+struct screening_result       *screening_results_last_added(const struct screening_results *f);
 /* Returns the first screening result of this kind, or NULL. */
 const struct screening_result *screening_results_find(const struct screening_results *f,
-                                                      enum screening_code             id);
+                                                      enum screening_finding_code     id);
 
 /* Turns the screening result into a warning if it blocks the suit, and updates the list's
  * counts. */

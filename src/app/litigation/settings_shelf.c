@@ -5,7 +5,7 @@
 
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 #include "host/turn.h"
 #include "litigation/lenient_text_compare.h"
 #include "store/litigation/setting_change.h"
@@ -14,38 +14,40 @@ enum { ABOUT_SIZE = 48 };
 
 struct settings_shelf {
     const struct bank *bank;
-    pthread_mutex_t    lock;     /* protects `versions`, whose elements are immutable */
-    json_t            *versions; /* indexed by version number */
+    pthread_mutex_t    lock; /* protects `versions`, whose elements are immutable */
+    /* An array of all versions of the settings, indexed by version number. */
+    json_t            *versions;
 };
 
-/* --- rows ------------------------------------------------------------------------------------- */
+/* --- matching and patching rows of the settings ----------------------------------------------- */
 
-/* Whether the settings row applies to the sub-branch or contract template that `names` identifies.
- * A field that the row or `names` omits matches everything. */
-static bool row_applies_to(const json_t *row, const json_t *names)
+/* Whether the settings row applies to the sub-branch or contract template that `scope` identifies.
+ * A field that the row or `scope` omits matches everything. */
+static bool settings_row_applies_to(const json_t *row, const json_t *scope)
 {
     const char *member;
     json_t     *name;
-    json_object_foreach((json_t *)(uintptr_t)names, member, name) {
+    json_object_foreach((json_t *)(uintptr_t)scope, member, name) {
         const struct bytes own = json_member_bytes(row, member);
         if (own.p != NULL &&
-            texts_compare_leniently(json_member_bytes(names, member), own) != TEXTS_SAME)
+            texts_compare_leniently(json_member_bytes(scope, member), own) != TEXTS_SAME)
             return false;
     }
     return true;
 }
 
-json_t *settings_row(const json_t *settings, const char *list, const json_t *names)
+json_t *settings_find_matching_row(const json_t *settings, const char *list_name,
+                                   const json_t *scope)
 {
-    JSON_EACH(row, json_object_get(settings, list)) {
-        if (row_applies_to(row, names)) return row;
+    JSON_EACH(row, json_object_get(settings, list_name)) {
+        if (settings_row_applies_to(row, scope)) return row;
     }
     return NULL;
 }
 
 /* Whether `a` sets one of the fields that identify a settings row, such as the sub-branch, and `b`
  * does not. */
-static bool is_more_specific(const json_t *a, const json_t *b)
+static bool is_settings_scope_narrower(const json_t *a, const json_t *b)
 {
     static const char *const members[] = {"lender", "sub_branch", "template_id",
                                           "template_version"};
@@ -56,53 +58,55 @@ static bool is_more_specific(const json_t *a, const json_t *b)
     return false;
 }
 
-static enum gz_err merge_patch(json_t *to, json_t *patch)
+static enum gz_err apply_json_merge_patch(json_t *target, json_t *patch)
 {
     const char *member;
     json_t     *value;
     json_object_foreach(patch, member, value) {
-        json_t *there = json_object_get(to, member);
+        json_t *there = json_object_get(target, member);
         DEFER(json_unref)
         json_t *merged = !json_is_object(value)  ? json_incref(value)
                          : json_is_object(there) ? json_copy(there)
                                                  : json_object();
         if (merged == NULL) return GZ_MEMORY;
-        if (json_is_object(value)) TRY(merge_patch(merged, value));
+        if (json_is_object(value)) TRY(apply_json_merge_patch(merged, value));
         if (json_is_null(merged) || (json_is_object(merged) && json_object_size(merged) == 0))
-            (void)json_object_del(to, member);
-        else if (json_object_set(to, member, merged) != 0) return GZ_MEMORY;
+            (void)json_object_del(target, member);
+        else if (json_object_set(target, member, merged) != 0) return GZ_MEMORY;
     }
     return GZ_OK;
 }
 
-/* Appends to `rows` a copy of `row` (which may be NULL) with the change applied. The row is copied
+/* Appends a copy of a settings row (which may be NULL) with the change applied. The row is copied
  * because versions of the settings share their rows. */
 static enum gz_err append_patched_settings_row(json_t *rows, json_t *row, const json_t *change)
 {
     DEFER(json_unref) json_t *own = json_is_object(row) ? json_copy(row) : json_object();
     if (json_object_update_missing(own, json_object_get(change, "for")) != 0) return GZ_MEMORY;
-    TRY(merge_patch(own, json_object_get(change, "patch")));
+    TRY(apply_json_merge_patch(own, json_object_get(change, "patch")));
     return json_array_append(rows, own) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 /* Applies a change of the settings to the rows `before`, giving `rows`. A loan uses the first row
- * that matches. So a row that also covers other sub-branches or templates is kept, behind a changed
- * copy that covers only what the change names. */
-static enum gz_err patch_rows(const json_t *before, const json_t *change, json_t *rows)
+ * that matches it. If a row also covers sub-branches or templates that the change does not name,
+ * the row is kept, and a changed copy with the narrower scope is put before it. */
+static enum gz_err apply_change_to_settings_rows(const json_t *before, const json_t *change,
+                                                 json_t *rows)
 {
     const json_t *names = json_object_get(change, "for");
     bool          is_covered = false;
     JSON_EACH(row, before) {
-        const bool is_met = !is_covered && row_applies_to(row, names);
+        const bool is_met = !is_covered && settings_row_applies_to(row, names);
         if (is_met) TRY(append_patched_settings_row(rows, row, change));
-        if ((!is_met || is_more_specific(names, row)) && json_array_append(rows, row) != 0)
+        if ((!is_met || is_settings_scope_narrower(names, row)) &&
+            json_array_append(rows, row) != 0)
             return GZ_MEMORY;
-        is_covered |= is_met && !is_more_specific(row, names);
+        is_covered |= is_met && !is_settings_scope_narrower(row, names);
     }
     return is_covered ? GZ_OK : append_patched_settings_row(rows, NULL, change);
 }
 
-/* --- versions --------------------------------------------------------------------------------- */
+/* --- versions of the settings ----------------------------------------------------------------- */
 
 size_t settings_version_number(const json_t *settings)
 {
@@ -118,7 +122,7 @@ static enum gz_err make_next_settings_version(const json_t *before, json_t *chan
 {
     const char               *list = json_member_str(change, "list");
     DEFER(json_unref) json_t *rows = json_array();
-    TRY(patch_rows(json_object_get(before, list), change, rows));
+    TRY(apply_change_to_settings_rows(json_object_get(before, list), change, rows));
     DEFER(json_unref)
     json_t *version = json_pack("{s:O, s:O, s:I}", list, rows, "page_change", change,
                                 "page_changes", (json_int_t)settings_version_number(before) + 1);
@@ -146,17 +150,18 @@ static enum gz_err activate_settings_version(struct settings_shelf *s, json_t *v
     return json_array_append(s->versions, version) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-/* --- storage ---------------------------------------------------------------------------------- */
+/* --- storing and loading changes of the settings ---------------------------------------------- */
 
-static struct bytes change_encryption_label(size_t number, char text[ABOUT_SIZE])
+static struct bytes settings_change_encryption_context(size_t version, char text[ABOUT_SIZE])
 {
-    (void)snprintf(text, ABOUT_SIZE, "setting %zu", number);
+    (void)snprintf(text, ABOUT_SIZE, "setting %zu", version);
     return bytes_str(text);
 }
 
 /* Decrypts a stored change and applies it. Each ciphertext is bound to its version number, so a
  * missing earlier change is detected too. */
-static enum gz_err take_stored(struct settings_shelf *s, const struct setting_change *c)
+static enum gz_err decrypt_and_apply_settings_change(struct settings_shelf       *s,
+                                                     const struct setting_change *c)
 {
     DEFER(vault_key_fini) struct vault_key key = {0};
     DEFER(wiped_buf_fini) struct buf       text = {0};
@@ -166,8 +171,9 @@ static enum gz_err take_stored(struct settings_shelf *s, const struct setting_ch
     enum gz_err e = vault_key_unwrap(s->bank->vault, BYTES_LIT(SETTING_KEY_ABOUT),
                                      (struct bytes){c->key, c->key_n}, &key);
     if (e == GZ_OK)
-        e = vault_unseal(&key, change_encryption_label(settings_version_number(before) + 1, about),
-                         buf_bytes(&c->sealed), &text);
+        e = vault_unseal(
+            &key, settings_change_encryption_context(settings_version_number(before) + 1, about),
+            buf_bytes(&c->sealed), &text);
     if (e != GZ_OK) return e == GZ_MEMORY ? e : GZ_CORRUPT;
     DEFER(json_unref) json_t *change = json_parse(buf_bytes(&text));
     TRY(change == NULL ? GZ_CORRUPT : make_next_settings_version(before, change, &version));
@@ -189,7 +195,8 @@ enum gz_err settings_shelf_open(const struct bank *bank, struct db *db, json_t *
                   "matters", json_object_get(file, "matters"));
     if (s->versions == NULL) return GZ_MEMORY;
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
-    while ((e = setting_change_next(db, &c)) == GZ_OK) TRY(take_stored(s, &c));
+    while ((e = setting_change_next(db, &c)) == GZ_OK)
+        TRY(decrypt_and_apply_settings_change(s, &c));
     if (e != GZ_MISSING) return e;
     *out = s;
     s = NULL;
@@ -205,8 +212,8 @@ void settings_shelf_close(struct settings_shelf **s)
     *s = NULL;
 }
 
-static enum gz_err store_change(const struct bank *bank, struct db *db, const json_t *version,
-                                const struct audit *a)
+static enum gz_err encrypt_and_store_settings_change(const struct bank *bank, struct db *db,
+                                                     const json_t *version, const struct audit *a)
 {
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
     DEFER(vault_key_fini) struct vault_key key = {0};
@@ -219,7 +226,8 @@ static enum gz_err store_change(const struct bank *bank, struct db *db, const js
     TRY(buf_reserve(&text, n));
     text.n = json_dumpb(settings_last_change(version), (char *)text.p, n, JSON_COMPACT);
     TRY(vault_key_make(bank->vault, BYTES_LIT(SETTING_KEY_ABOUT), &key, c.key));
-    TRY(vault_seal(&key, change_encryption_label(settings_version_number(version), about),
+    TRY(vault_seal(&key,
+                   settings_change_encryption_context(settings_version_number(version), about),
                    buf_bytes(&text), &c.sealed));
     DB_BEGIN(db);
     TRY(setting_change_add(db, &c));
@@ -237,6 +245,6 @@ enum gz_err settings_shelf_add(struct settings_shelf *s, struct db *db, const js
     TRY(make_next_settings_version(after, change, &version));
     if (json_equal(json_object_get(version, list), json_object_get(after, list)))
         return GZ_MALFORMED;
-    TRY(store_change(s->bank, db, version, a));
+    TRY(encrypt_and_store_settings_change(s->bank, db, version, a));
     return activate_settings_version(s, version);
 }

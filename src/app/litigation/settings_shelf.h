@@ -16,9 +16,10 @@ struct settings_shelf;
  * changes stored in the database. GZ_CORRUPT: a stored change cannot be decrypted or parsed. */
 enum gz_err settings_shelf_open(const struct bank *bank, struct db *db, json_t *file,
                                 struct settings_shelf **out);
-void        settings_shelf_close(struct settings_shelf **s); /* Use with DEFER. */
+/* Frees all versions of the settings. Use with DEFER. */
+void        settings_shelf_close(struct settings_shelf **s);
 
-/* Returns the current version, or NULL if s is NULL. */
+/* Returns the current version of the suit settings, or NULL if s is NULL. */
 const json_t *settings_shelf_now(struct settings_shelf *s);
 /* Returns the version of the settings with this number, or NULL if there is none. */
 const json_t *settings_at_version(struct settings_shelf *s, size_t number);
@@ -26,11 +27,14 @@ size_t        settings_version_number(const json_t *settings);
 /* Returns the change that made this version, or NULL for version 0. */
 const json_t *settings_last_change(const json_t *settings);
 
-/* Returns the first row of the list that applies to `names`, an object of strings, or NULL. */
-json_t *settings_row(const json_t *settings, const char *list, const json_t *names);
+/* Returns the first row of this settings list that applies to the sub-branch or contract template
+ * in `scope`, a JSON object of strings. Returns NULL if none does. */
+json_t *settings_find_matching_row(const json_t *settings, const char *list_name,
+                                   const json_t *scope);
 
-/* Stores the change as the version that follows `after`, with its audit line, and puts it in force.
- * Call it outside a transaction and the key gate (key_gate.h). GZ_CONFLICT: there is a later
- * version; GZ_MALFORMED: it would change nothing. */
+/* Stores a change of the settings as the version that follows `after`, writes its audit line, and
+ * puts it in force. Call it outside a transaction and without holding the lock on the encryption
+ * keys (key_gate.h). GZ_CONFLICT: there is a later version; GZ_MALFORMED: it would change
+ * nothing. */
 enum gz_err settings_shelf_add(struct settings_shelf *s, struct db *db, const json_t *after,
                                json_t *change, const struct audit *a);

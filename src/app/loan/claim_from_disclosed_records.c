@@ -1,11 +1,12 @@
 #include "app/loan/claim_from_disclosed_records.h"
 
-#include "app/loan/loan_claim.h"
-#include "host/json_object_of.h"
+#include "app/loan/loan_claim_calculation.h"
+#include "host/json_object_builder.h"
 #include "host/json_ref.h"
 
-/* Returns the lender's settings that the newest interest calculation (利息计算表) says it used. */
-static json_t *disclosed_interest_settings(const struct voucher *v)
+/* Returns the lender's interest settings, as stated in the newest interest calculation exhibit
+ * (利息计算表) among the disclosed records. */
+static json_t *interest_settings_from_disclosed_exhibit(const struct voucher *v)
 {
     json_t      *terms = json_object();
     struct bytes text = {0};
@@ -23,27 +24,29 @@ static json_t *disclosed_interest_settings(const struct voucher *v)
     return terms;
 }
 
-static json_t *day_json(int32_t day)
+static json_t *day_number_to_json(int32_t day)
 {
     return json_of_date(date_of_days(day));
 }
 
-/* Adds the loan note's whole repayment plan to the calculation's input. The bank's own input stops
- * at its cutoff date, and after an acceleration does not move later instalments off non-working
- * days. A judge may count further or reject the acceleration, and so needs the whole plan. */
+/* Adds the loan note's whole repayment plan to the calculation's input. The input that the bank
+ * uses stops at the bank's cutoff date. After an acceleration it also leaves later instalments on
+ * non-working days. A judge needs the whole plan in order to use a later date or to reject the
+ * acceleration. */
 static enum gz_err add_full_repayment_plan(const struct loan_note *n, json_t *note)
 {
     DEFER(json_unref) json_t     *pay_days = json_array();
     const struct loan_instalment *row = n->rows;
     for (; row->due < n->maturity && json_array_size(pay_days) < CLAIM_PAY_DAYS_MAX; row++)
-        if (row->interest > 0 && row->due > date_to_days(n->asked.interest_from))
-            TRY(json_append(pay_days, JSON_OBJECT_OF(PUT("to", day_json(row->due)),
-                                                     PUT("due", day_json(row->moved)))));
+        if (row->interest > 0 && row->due > date_to_days(n->claim_input.interest_from))
+            TRY(json_append(pay_days,
+                            JSON_OBJECT_OF(PUT("to", day_number_to_json(row->due)),
+                                           PUT("due", day_number_to_json(row->adjusted_due)))));
     row = n->rows;
     JSON_EACH(instalment, json_object_get(note, "schedule")) {
         const int64_t due = date_to_days(json_member_date(instalment, "due"));
-        while (row->moved < due) row++;
-        TRY(json_put(instalment, "due", day_json(row->moved)));
+        while (row->adjusted_due < due) row++;
+        TRY(json_put(instalment, "due", day_number_to_json(row->adjusted_due)));
     }
     return json_array_size(pay_days) == 0 ? GZ_OK
                                           : json_put(note, "pay_days", json_incref(pay_days));
@@ -52,25 +55,25 @@ static enum gz_err add_full_repayment_plan(const struct loan_note *n, json_t *no
 enum gz_err claim_from_disclosed_records(const struct voucher *records, struct date cutoff,
                                          json_t *costs, json_t **out)
 {
-    const struct loan_facts                  facts = {.rows = *records};
-    DEFER(json_unref) json_t                *terms = disclosed_interest_settings(records);
+    const struct loan_facts   facts = {.rows = *records};
+    DEFER(json_unref) json_t *terms = interest_settings_from_disclosed_exhibit(records);
     DEFER(loan_claim_fini) struct loan_claim claim = {0};
     DEFER(buf_fini) struct buf               why = {0};
     int64_t                                  drawn = 0;
-    TRY(loan_claim_make(&facts, terms, cutoff, costs, &claim, &why));
-    if (claim.answer == NULL) return GZ_MISSING;
-    if (loan_find_screening_result(&claim.counted, SCREENING_LOAN_RECORD) != NULL)
+    TRY(loan_claim_calculate_with_json(&facts, terms, cutoff, costs, &claim, &why));
+    if (claim.result_json == NULL) return GZ_MISSING;
+    if (loan_find_screening_result(&claim.calculation, SCREENING_LOAN_RECORD) != NULL)
         return GZ_MALFORMED;
-    const json_t *asked = json_object_get(claim.question, "notes");
-    for (size_t i = 0, sued_n = 0; i < claim.counted.notes_n; i++) {
-        const struct loan_note *note = &claim.counted.notes[i];
+    const json_t *asked = json_object_get(claim.input_json, "notes");
+    for (size_t i = 0, sued_n = 0; i < claim.calculation.notes_n; i++) {
+        const struct loan_note *note = &claim.calculation.notes[i];
         if (!note->is_sued) continue;
         drawn += note->drawn;
         TRY(add_full_repayment_plan(note, json_array_get(asked, sued_n++)));
     }
-    if (json_object_set_new(claim.answer, "drawn", json_of_money(money_of_fen(drawn))) != 0 ||
-        json_object_set(claim.answer, "question", claim.question) != 0)
+    if (json_object_set_new(claim.result_json, "drawn", json_of_money(money_of_fen(drawn))) != 0 ||
+        json_object_set(claim.result_json, "question", claim.input_json) != 0)
         return GZ_MEMORY;
-    *out = json_incref(claim.answer);
+    *out = json_incref(claim.result_json);
     return GZ_OK;
 }

@@ -7,9 +7,9 @@
 #include "document/voucher.h"
 
 /* Calculates the claim from disclosed records, up to the day before `cutoff`. `costs` is a JSON
- * array or NULL. *out is the result, plus "question" (the input, with the whole repayment plan) and
- * "drawn" (the sum lent on the loan notes claimed). GZ_MISSING: the records give no claim.
- * GZ_MALFORMED: the costs are invalid, or a record hides a needed field. GZ_LIMIT: the loan is too
- * large. */
+ * array or NULL. *out is the calculated claim as JSON, with two more fields: "question" is the
+ * calculation's input, and "drawn" is the sum lent on the claimed loan notes.
+ * GZ_MISSING: the records give no claim. GZ_LIMIT: the loan is too large.
+ * GZ_MALFORMED: the costs are invalid, or a record hides a needed field. */
 enum gz_err claim_from_disclosed_records(const struct voucher *records, struct date cutoff,
                                          json_t *costs, json_t **out);

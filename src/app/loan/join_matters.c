@@ -3,7 +3,7 @@
 #include <stdio.h>
 
 #include "app/record/loan_number.h"
-#include "app/record/record_value.h"
+#include "app/record/read_record_field.h"
 #include "base/wiped_buf.h"
 #include "host/alarm.h"
 #include "host/host.h"
@@ -11,21 +11,21 @@
 #include "store/evidence/joined_matter.h"
 #include "store/evidence/search.h"
 #include "store/litigation/filing.h"
-#include "store/litigation/list_entry_cache.h"
-#include "store/litigation/suit.h"
+#include "store/litigation/loan_and_suit_list_cache.h"
+#include "store/litigation/suit_table.h"
 #include "store/people/loan_branch.h"
 #include "store/people/person_loan.h"
 
 enum { JOIN_BATCH = 64 };
 
-/* --- two loans become one --------------------------------------------------------------------- */
+/* --- merging two loans ------------------------------------------------------------------------ */
 
 /* When two loans with one contract number are merged, the one with the higher rank absorbs the
  * other, because a suit and its documents cannot be moved. */
 enum loan_merge_priority { RANK_RECORDS, RANK_CONTRACT, RANK_SUIT, RANK_APPROVED, RANK_FILED };
 struct loan_merge_candidate {
-    struct matter            head;
-    struct suit              suit; /* The loan's suit, whose id is 0 if there is none. */
+    struct matter            matter;
+    struct suit              suit; /* The loan's lawsuit; its id is 0 if there is none. */
     enum loan_merge_priority rank;
 };
 
@@ -39,7 +39,7 @@ static enum gz_err rank_loan_for_merge(struct db *db, int64_t loan_id,
 {
     DEFER(filing_fini) struct filing filing = {0};
     int64_t                          contract;
-    TRY(matter_get_id(db, loan_id, &out->head));
+    TRY(matter_get_id(db, loan_id, &out->matter));
     enum gz_err e = search_contract(db, loan_id, &contract);
     if (e == GZ_OK) out->rank = RANK_CONTRACT;
     if (e == GZ_OK || e == GZ_MISSING) e = suit_get_newest_of_loan(db, loan_id, &out->suit);
@@ -61,8 +61,8 @@ static enum gz_err audit_loan_merge(struct db *db, const struct matter *m, const
                                          .detail = bytes_str(detail)});
 }
 
-/* Drops the second suit, because a loan may have only one. If that suit is already filed, raises an
- * alarm instead, because only a person can withdraw it. */
+/* Drops the second suit when two loans are merged, because a loan may have only one. If that suit
+ * is already filed, raises an alarm instead, because only a person can withdraw it. */
 static enum gz_err drop_duplicate_suit(struct db *db, const struct suit *first,
                                        struct loan_merge_candidate *second)
 {
@@ -75,27 +75,28 @@ static enum gz_err drop_duplicate_suit(struct db *db, const struct suit *first,
     s->state = SUIT_DROPPED;
     s->approved_by = s->approved_ms = 0;
     (void)snprintf(s->note, sizeof s->note, "与 %s 为同一笔贷款，由该案继续办理", first->reference);
-    TRY(suit_set(db, s));
-    return audit_loan_merge(db, &second->head, "suit_dropped", s->reference);
+    TRY(suit_update(db, s));
+    return audit_loan_merge(db, &second->matter, "suit_dropped", s->reference);
 }
 
-/* Joins `other` to `head`. Both loans' cached data for lists and the phone UI is cleared, because
- * it was computed from only part of the loan. */
-static enum gz_err merge_loan_into(struct db *db, const struct loan_merge_candidate *head,
+/* Merges the loan `other` into `target`. Both loans' cached data for lists and the customer app is
+ * cleared, because it was computed from only part of the loan. */
+static enum gz_err merge_loan_into(struct db *db, const struct loan_merge_candidate *target,
                                    struct loan_merge_candidate *other)
 {
-    const int64_t id = head->head.id, other_id = other->head.id;
-    if (other->suit.id != 0) TRY(drop_duplicate_suit(db, &head->suit, other));
-    TRY(joined_matter_add(db, id, other_id));
-    TRY(person_loan_move_to_loan(db, other_id, id));
+    const int64_t id = target->matter.id, other_id = other->matter.id;
+    if (other->suit.id != 0) TRY(drop_duplicate_suit(db, &target->suit, other));
+    TRY(merge_duplicate_loans(db, id, other_id));
+    TRY(loan_participants_move(db, other_id, id));
     TRY(loan_branch_remove(db, other_id));
     TRY(loan_branch_remove(db, id));
-    TRY(list_entry_cache_put(db, &(struct cached_list_entry){.matter_id = other_id}));
-    TRY(list_entry_cache_put(db, &(struct cached_list_entry){.matter_id = id}));
-    return audit_loan_merge(db, &other->head, "matter_joined", head->head.handle);
+    TRY(list_cache_put(db, &(struct cached_list_entry){.matter_id = other_id}));
+    TRY(list_cache_put(db, &(struct cached_list_entry){.matter_id = id}));
+    return audit_loan_merge(db, &other->matter, "matter_joined", target->matter.handle);
 }
 
-static enum gz_err merge_loans_of_matters(struct db *db, int64_t matter_id, int64_t other_id)
+static enum gz_err merge_loans_of_two_record_groups(struct db *db, int64_t matter_id,
+                                                    int64_t other_id)
 {
     DEFER(loan_merge_candidate_fini) struct loan_merge_candidate a = {0}, b = {0};
     TRY(joined_matter_loan(db, matter_id, &matter_id));
@@ -107,44 +108,45 @@ static enum gz_err merge_loans_of_matters(struct db *db, int64_t matter_id, int6
     return is_head ? merge_loan_into(db, &a, &b) : merge_loan_into(db, &b, &a);
 }
 
-/* --- the matters, one by one ------------------------------------------------------------------ */
+/* --- indexing record groups by contract number ------------------------------------------------ */
 
-static enum gz_err index_matter_by_contract_no(const struct bank *bank, struct db *db,
-                                               int64_t matter_id, int64_t record_id)
+static enum gz_err index_record_group_by_contract_no(const struct bank *bank, struct db *db,
+                                                     int64_t matter_id, int64_t record_id)
 {
     DEFER(wiped_buf_fini) struct buf number = {0};
-    struct loan_name                 name, known;
-    enum gz_err e = record_value_read(bank, db, record_id, "contract_no", &number);
+    struct contract_number_index_row name, known;
+    enum gz_err e = record_read_field_value(bank, db, record_id, "contract_no", &number);
     if (e == GZ_ERASED || (e == GZ_OK && number.n == 0)) return GZ_OK;
-    if (e == GZ_CORRUPT) { /* `guzheng fsck` reports the damage, so this loan is skipped. */
+    if (e == GZ_CORRUPT) { /* Skip the damaged loan; `guzheng fsck` reports it. */
         log_line(LOG_ERROR, "loans", "a matter cannot be read and stays by itself matter_id=%lld",
                  (long long)matter_id);
         return GZ_OK;
     }
     TRY(e);
-    TRY(loan_number_hash(bank, buf_bytes(&number), &name));
+    TRY(contract_number_compute_hashes(bank, buf_bytes(&number), &name));
     name.matter_id = matter_id;
-    e = loan_name_get_by_number_hash(db, name.folded, &known);
+    e = contract_number_index_get(db, name.normalised_hash, &known);
     if (e == GZ_MISSING) return loan_name_add(db, &name);
     TRY(e);
-    return merge_loans_of_matters(db, known.matter_id, matter_id);
+    return merge_loans_of_two_record_groups(db, known.matter_id, matter_id);
 }
 
-enum gz_err join_matters_next(const struct bank *bank, struct db *db, bool *did)
+enum gz_err merge_next_batch_of_split_loans(const struct bank *bank, struct db *db, bool *did_work)
 {
     int64_t     matter_id, record_id;
-    enum gz_err e = number_backfill_next_loan(db, &matter_id, &record_id);
-    *did = e == GZ_OK;
+    enum gz_err e = contract_number_backfill_next_loan(db, &matter_id, &record_id);
+    *did_work = e == GZ_OK;
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
-    TRY(db_begin_early(db)); /* A crash before the commit is synced only repeats this work. */
+    /* The commit is not synced at once. If a crash loses it, this batch is simply repeated. */
+    TRY(db_begin_early(db));
     DEFER(db_rollback) struct db *open = db;
     for (size_t i = 0; i < JOIN_BATCH; i++) {
-        e = number_backfill_next_loan(db, &matter_id, &record_id);
+        e = contract_number_backfill_next_loan(db, &matter_id, &record_id);
         if (e == GZ_MISSING) break;
         TRY(e);
-        TRY(index_matter_by_contract_no(bank, db, matter_id, record_id));
-        TRY(number_backfill_mark_done(db, matter_id));
+        TRY(index_record_group_by_contract_no(bank, db, matter_id, record_id));
+        TRY(contract_number_backfill_mark_done(db, matter_id));
     }
     progress_note();
     return db_commit(db);
@@ -152,6 +154,6 @@ enum gz_err join_matters_next(const struct bank *bank, struct db *db, bool *did)
 
 enum gz_err join_matters_all(const struct bank *bank, struct db *db)
 {
-    for (bool did = true; did;) TRY(join_matters_next(bank, db, &did));
+    for (bool did_work = true; did_work;) TRY(merge_next_batch_of_split_loans(bank, db, &did_work));
     return GZ_OK;
 }

@@ -6,27 +6,28 @@
 #include "app/loan/issue_voucher.h"
 
 struct opened_row {
-    /* The record's decrypted values. The members found, note, seq and is_unpublished are not
-     * set. */
+    /* The record's decrypted values. The members `found`, `note`, `seq` and `is_unpublished` of
+     * `row` are not cached. */
     struct issued_row row;
     bool              has_note;
     struct hash       note; /* The digest of the record's loan note number. */
 };
 
-struct opened_rows {
+struct decrypted_record_cache {
     int64_t    loan_id;
-    struct buf list; /* Pointers to the cached rows. */
-    size_t     next; /* The index at which the next search starts. */
+    struct buf entries;           /* Pointers to the cached records. */
+    size_t     next_search_index; /* The position in `entries` at which the next lookup starts. */
 };
 /* Starts caching decrypted records for this thread. A nested call shares the outer call's cache. */
-void opened_rows_begin(struct opened_rows *rows);
-void opened_rows_end(struct opened_rows *rows);
+void decrypted_record_cache_begin(struct decrypted_record_cache *cache);
+void decrypted_record_cache_end(struct decrypted_record_cache *cache);
 #define KEEP_OPENED_ROWS                                                                           \
-    DEFER(opened_rows_end) struct opened_rows opened_ = {0};                                       \
-    opened_rows_begin(&opened_)
+    DEFER(decrypted_record_cache_end) struct decrypted_record_cache opened_ = {0};                 \
+    decrypted_record_cache_begin(&opened_)
 
-/* Returns the cached row, or NULL. The result is valid until a row of another loan is cached. */
+/* Returns the cached decrypted record with this hash, or NULL. The result is valid until a record
+ * of another loan is cached. */
 const struct opened_row *opened_row_find(struct hash fingerprint);
-/* Caches a copy of the row. Does nothing outside a KEEP_OPENED_ROWS block or if the cache is
- * full. */
+/* Caches a copy of a decrypted record. Does nothing outside a KEEP_OPENED_ROWS block or if the
+ * cache is full. */
 enum gz_err opened_row_keep(int64_t loan_id, struct hash fingerprint, const struct opened_row *row);

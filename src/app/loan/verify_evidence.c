@@ -2,14 +2,14 @@
 
 #include <stdio.h>
 
-#include "app/loan/court_disclosure.h"
-#include "app/loan/loan_claim.h"
-#include "app/loan/record_party.h"
+#include "app/loan/court_visible_fields.h"
+#include "app/loan/loan_claim_calculation.h"
+#include "app/loan/party_named_in_record.h"
 #include "litigation/lenient_text_compare.h"
 #include "app/outage.h"
 #include "app/record/issue_certificate.h"
 #include "base/beijing.h"
-#include "document/pdf_pages.h"
+#include "document/pdf_page_count.h"
 #include "document/pdf_read.h"
 #include "store/evidence/record.h"
 
@@ -18,17 +18,17 @@ enum { ORIGINAL_SIZE_MAX = 256 * 1024 * 1024 };
 enum gz_err evidence_read_first_file(const struct bank *bank, struct db *db, struct bytes id,
                                      struct buf *out)
 {
-    return evidence_file(bank, db, id, 1, out);
+    return evidence_read_file(bank, db, id, 1, out);
 }
 
-enum gz_err evidence_file(const struct bank *bank, struct db *db, struct bytes id, unsigned n,
-                          struct buf *out)
+enum gz_err evidence_read_file(const struct bank *bank, struct db *db, struct bytes record_id,
+                               unsigned file_number, struct buf *out)
 {
     DEFER(blob_reader_close) struct blob_reader *reader = NULL;
     uint64_t                                     size = 0;
     struct bytes                                 piece;
     enum gz_err                                  e;
-    TRY(issue_original(bank, db, id, n, &reader, &size));
+    TRY(issue_original(bank, db, record_id, file_number, &reader, &size));
     while ((e = blob_reader_next(reader, &piece)) == GZ_OK) {
         e = out->n + piece.n > ORIGINAL_SIZE_MAX ? GZ_LIMIT : buf_add(out, piece);
         if (e != GZ_OK) break;
@@ -45,7 +45,7 @@ static size_t count_pages_of_original(struct bytes original)
     return n;
 }
 
-static const char *verification_label(enum gz_err e)
+static const char *verification_result_text(enum gz_err e)
 {
     switch (e) {
     case GZ_OK: return EVIDENCE_INTACT;
@@ -55,66 +55,71 @@ static const char *verification_label(enum gz_err e)
     }
 }
 
-static enum gz_err add_certificate(const struct bank *bank, struct db *db, struct bytes id,
-                                   const struct certificate_choice *choice, struct buf *out)
+static enum gz_err append_record_certificate(const struct bank *bank, struct db *db,
+                                             struct bytes                     record_id,
+                                             const struct certificate_choice *choice,
+                                             struct buf                      *out)
 {
     DEFER(issued_certificate_fini) struct issued_certificate c = {0};
     const char                                              *why;
-    const enum gz_err e = issue_certificate(bank, db, id, choice, &c, &why);
+    const enum gz_err e = issue_certificate(bank, db, record_id, choice, &c, &why);
     /* A database outage must not return GZ_BUSY. Callers take that to mean an unpublished record,
      * and continue without its proof. */
     if (e != GZ_OK) return outage_explains(e) ? GZ_IO : e;
     return buf_add(out, buf_bytes(&c.gzcert));
 }
 
-static bool defendant_sees_field(struct bytes kind, struct bytes field)
+static bool defendant_may_see_record_field(struct bytes record_kind, struct bytes field)
 {
-    return court_sees_field(kind, field) && !bytes_eq(field, BYTES_LIT(PARTY_NUMBER_FIELD));
+    return court_may_see_record_field(record_kind, field) &&
+           !bytes_eq(field, BYTES_LIT(PARTY_NUMBER_FIELD));
 }
 
-/* Whether the record names somebody other than the borrower, whose identity number can then be
- * hidden. The court needs that number only to see whether the record is about the borrower. */
+/* Whether the record names somebody other than the borrower. That person's identity number can be
+ * hidden, because the court needs it only to see whether the record is about the borrower. */
 static bool record_names_non_borrower(const struct loan_facts *f, struct bytes id)
 {
     for (size_t i = 0; f != NULL && i < f->rows.records_n; i++) {
         if (!bytes_eq(f->rows.records[i].id, id)) continue;
-        const struct bytes name = loan_fact(f, &f->rows.records[i], "party.name");
+        const struct bytes name = loan_field_value(f, &f->rows.records[i], "party.name");
         return name.n > 0 &&
-               texts_compare_leniently(
-                   name, loan_fact(f, loan_first_contract(f), "borrower.name")) == TEXTS_DIFFER;
+               texts_compare_leniently(name, loan_field_value(f, loan_first_contract(f),
+                                                              "borrower.name")) == TEXTS_DIFFER;
     }
     return false;
 }
 
-enum gz_err evidence_certificate(const struct bank *bank, struct db *db, struct evidence_file file,
-                                 struct bytes original, struct buf *out)
+enum gz_err evidence_issue_court_certificate(const struct bank *bank, struct db *db,
+                                             struct evidence_file file, struct bytes original,
+                                             struct buf *out)
 {
-    return evidence_certificate_for_defendants(bank, db, NULL, file, original, out);
+    return evidence_issue_cert_for_defendants(bank, db, NULL, file, original, out);
 }
 
-enum gz_err evidence_certificate_for_defendants(const struct bank *bank, struct db *db,
-                                                const struct loan_facts *f,
-                                                struct evidence_file file, struct bytes original,
-                                                struct buf *out)
+enum gz_err evidence_issue_cert_for_defendants(const struct bank *bank, struct db *db,
+                                               const struct loan_facts *f,
+                                               struct evidence_file file, struct bytes original,
+                                               struct buf *out)
 {
     char name[sizeof "file/4294967295"];
-    (void)snprintf(name, sizeof name, "file/%u", file.n);
+    (void)snprintf(name, sizeof name, "file/%u", file.file_number);
     const struct verify_file        digests = {.size = original.n,
                                                .sm3 = hash_of(SUITE_GM, original),
                                                .sha256 = hash_of(SUITE_INTL, original)};
-    const struct certificate_choice choice = {
-        .names = bytes_str(name),
-        .shows = record_names_non_borrower(f, file.id) ? defendant_sees_field : court_sees_field,
-        .files_n = 1,
-        .files = &digests};
-    return add_certificate(bank, db, file.id, &choice, out);
+    const struct certificate_choice choice = {.names = bytes_str(name),
+                                              .shows = record_names_non_borrower(f, file.record_id)
+                                                           ? defendant_may_see_record_field
+                                                           : court_may_see_record_field,
+                                              .files_n = 1,
+                                              .files = &digests};
+    return append_record_certificate(bank, db, file.record_id, &choice, out);
 }
 
-enum gz_err evidence_certificate_without_files(const struct bank *bank, struct db *db,
-                                               struct bytes id, struct buf *out)
+enum gz_err evidence_issue_cert_without_files(const struct bank *bank, struct db *db,
+                                              struct bytes id, struct buf *out)
 {
-    const struct certificate_choice choice = {.shows = court_sees_field};
-    return add_certificate(bank, db, id, &choice, out);
+    const struct certificate_choice choice = {.shows = court_may_see_record_field};
+    return append_record_certificate(bank, db, id, &choice, out);
 }
 
 enum gz_err evidence_verify(const struct bank *bank, struct db *db, struct evidence_file file,
@@ -122,13 +127,14 @@ enum gz_err evidence_verify(const struct bank *bank, struct db *db, struct evide
 {
     DEFER(buf_fini) struct buf       original = {0}, certificate = {0};
     DEFER(record_fini) struct record r = {0};
-    TRY(record_get(db, file.id, &r));
+    TRY(record_get(db, file.record_id, &r));
     const struct date day = date_in_beijing((struct time){r.received_ms / 1000, 0});
-    *out = (struct verified_evidence){.pages = 1, .on = day};
-    enum gz_err e = evidence_file(bank, db, file.id, file.n, &original);
+    *out = (struct verified_evidence){.pages = 1, .recorded_on = day};
+    enum gz_err e = evidence_read_file(bank, db, file.record_id, file.file_number, &original);
     if (e == GZ_MISSING || e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
-    if (e == GZ_OK) e = evidence_certificate(bank, db, file, buf_bytes(&original), &certificate);
+    if (e == GZ_OK)
+        e = evidence_issue_court_certificate(bank, db, file, buf_bytes(&original), &certificate);
     out->pages = count_pages_of_original(buf_bytes(&original));
-    out->check = verification_label(e);
+    out->result_text = verification_result_text(e);
     return e == GZ_MEMORY || e == GZ_IO ? e : GZ_OK;
 }

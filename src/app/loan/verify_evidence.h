@@ -1,47 +1,49 @@
 /* Checks an item of evidence before it goes into a suit, by verifying its certificate against the
- * original that the vault holds now. */
+ * original file as it is stored now. */
 #pragma once
 #include "app/bank.h"
 #include "base/date.h"
 #include "store/db/db.h"
 
-/* Identifies an original file: the n-th file of the record whose evidence number is `id`. */
+/* Identifies an original file: the n-th file of the record whose evidence number is `record_id`. */
 struct evidence_file {
-    struct bytes id;
-    unsigned     n;
+    struct bytes record_id;
+    unsigned     file_number;
 };
 
 /* Appends the record's first original file to `out`. GZ_MISSING: the record has none. */
 enum gz_err evidence_read_first_file(const struct bank *bank, struct db *db, struct bytes id,
                                      struct buf *out);
 /* Appends the record's n-th original file to `out`. GZ_MISSING: the record has no such file. */
-enum gz_err evidence_file(const struct bank *bank, struct db *db, struct bytes id, unsigned n,
-                          struct buf *out);
-/* Appends a certificate for a court that discloses this file and the fields in court_disclosure.h.
- * It is issued only if it verifies against `original`. GZ_BUSY: the record is not published yet. */
-enum gz_err evidence_certificate(const struct bank *bank, struct db *db, struct evidence_file file,
-                                 struct bytes original, struct buf *out);
-/* evidence_certificate_for_defendants makes a court certificate that every defendant may fetch. It
- * hides the number of a letter's addressee, who may not be among the defendants. f holds the
- * records of the file's loan. */
+enum gz_err evidence_read_file(const struct bank *bank, struct db *db, struct bytes record_id,
+                               unsigned file_number, struct buf *out);
+/* Appends a certificate for a court that discloses this file and the fields in
+ * court_visible_fields.h. It is issued only if it verifies against `original`. GZ_BUSY: the record
+ * is not published yet. */
+enum gz_err evidence_issue_court_certificate(const struct bank *bank, struct db *db,
+                                             struct evidence_file file, struct bytes original,
+                                             struct buf *out);
+/* evidence_issue_cert_for_defendants makes a court certificate that every defendant may fetch. It
+ * hides the identity number of a letter's addressee, who may not be among the defendants. `f` holds
+ * the records of the file's loan. */
 struct loan_facts;
-enum gz_err evidence_certificate_for_defendants(const struct bank *bank, struct db *db,
-                                                const struct loan_facts *f,
-                                                struct evidence_file file, struct bytes original,
-                                                struct buf *out);
-/* Appends a court certificate without files, for a record on which a document made for the suit is
- * based. */
-enum gz_err evidence_certificate_without_files(const struct bank *bank, struct db *db,
-                                               struct bytes id, struct buf *out);
+enum gz_err evidence_issue_cert_for_defendants(const struct bank *bank, struct db *db,
+                                               const struct loan_facts *f,
+                                               struct evidence_file file, struct bytes original,
+                                               struct buf *out);
+/* Appends a record's certificate for a court, without disclosing any file. It is used for records
+ * on which an exhibit generated for the suit is based. */
+enum gz_err evidence_issue_cert_without_files(const struct bank *bank, struct db *db,
+                                              struct bytes id, struct buf *out);
 
-#define EVIDENCE_INTACT "一致" /* Suits store this text, so it must never change. */
+#define EVIDENCE_INTACT "一致" /* "Consistent". Stored in suits; never change it. */
 
 struct verified_evidence {
-    const char *check; /* EVIDENCE_INTACT, or the problem as the evidence list shows it. */
-    size_t      pages; /* The original file's page count; 1 unless it is a PDF. */
-    struct date on;    /* The day on which the evidence was recorded, in Beijing time. */
+    const char *result_text; /* EVIDENCE_INTACT, or the problem as the evidence list shows it. */
+    size_t      pages;       /* The original file's page count; 1 unless it is a PDF. */
+    struct date recorded_on; /* The day on which the evidence was recorded, in Beijing time. */
 };
-/* Verifies one original. A failed verification is not an error and is reported in out->check.
- * GZ_MISSING: the record does not exist or lacks that file. */
+/* Verifies one original file against its certificate. A failed verification is not an error, and is
+ * reported in out->result_text. GZ_MISSING: the record does not exist or lacks that file. */
 enum gz_err evidence_verify(const struct bank *bank, struct db *db, struct evidence_file file,
                             struct verified_evidence *out);

@@ -21,18 +21,18 @@ enum {
     FOLDER_MODE = 0700,
 };
 
-bool backup_path_is_safe_relative(struct bytes place)
+bool backup_path_is_safe_relative(struct bytes path)
 {
-    if (place.n > BACKUP_PLACE_MAX || bytes_find(place, 0) < place.n) return false;
+    if (path.n > BACKUP_PLACE_MAX || bytes_find(path, 0) < path.n) return false;
     for (;;) {
-        const struct bytes part = bytes_slice(place, 0, bytes_find(place, '/'));
+        const struct bytes part = bytes_slice(path, 0, bytes_find(path, '/'));
         if (part.n <= 2 && bytes_starts(BYTES_LIT(".."), part)) return false;
-        if (part.n == place.n) return true;
-        place = bytes_slice(place, part.n + 1, place.n);
+        if (part.n == path.n) return true;
+        path = bytes_slice(path, part.n + 1, path.n);
     }
 }
 
-enum gz_err backup_free_space_check(int fd, uint64_t bytes)
+enum gz_err backup_check_free_space(int fd, uint64_t bytes)
 {
     struct statvfs disk;
     /* The check passes if the disk's size is unknown, as on some network shares. */
@@ -40,7 +40,7 @@ enum gz_err backup_free_space_check(int fd, uint64_t bytes)
     return (uint64_t)disk.f_bavail * disk.f_frsize >= bytes + BACKUP_RESERVE ? GZ_OK : GZ_LIMIT;
 }
 
-/* --- the list of checksums -------------------------------------------------------------------- */
+/* --- building the list of the backed-up files' checksums -------------------------------------- */
 
 struct backup_checksum_list {
     struct hasher                 hasher;
@@ -48,21 +48,23 @@ struct backup_checksum_list {
     struct buf                    line; /* the most recent line of the checksum list */
 };
 
-static enum gz_err list_file(struct backup_checksum_list *l, const char *place, struct hash sum,
-                             uint64_t size)
+static enum gz_err add_file_to_checksum_list(struct backup_checksum_list *l,
+                                             const char *archive_path, struct hash checksum,
+                                             uint64_t size)
 {
     char hex[2 * HASH_SIZE + 1];
-    text_to_hex(BYTES_OF(sum.b), hex);
+    text_to_hex(BYTES_OF(checksum.b), hex);
     l->line.n = 0;
-    TRY(buf_add_all(&l->line, strpbrk(place, "\n\\") == NULL ? "" : "\\", hex, "  "));
-    for (const char *c = place; *c != 0; c++) {
+    TRY(buf_add_all(&l->line, strpbrk(archive_path, "\n\\") == NULL ? "" : "\\", hex, "  "));
+    for (const char *c = archive_path; *c != 0; c++) {
         if (*c == '\n' || *c == '\\') TRY(buf_add_byte(&l->line, '\\'));
         TRY(buf_add_byte(&l->line, *c == '\n' ? 'n' : (uint8_t)*c));
     }
     TRY(buf_add_byte(&l->line, '\n'));
     hasher_add(&l->hasher, buf_bytes(&l->line));
     l->sums.files++;
-    l->sums.needs_store |= bytes_ends(bytes_str(place), BYTES_LIT("/" OBJECT_STORE_MARK));
+    l->sums.needs_object_store |=
+        bytes_ends(bytes_str(archive_path), BYTES_LIT("/" OBJECT_STORE_MARK));
     l->sums.bytes += size;
     return GZ_OK;
 }
@@ -73,17 +75,17 @@ static enum gz_err finish_checksum_list(struct backup_checksum_list *l,
                                         const struct backup_label *label, struct buf *out)
 {
     char text[BACKUP_LABEL_SIZE], hex[2 * HASH_SIZE + 1];
-    l->sums.list = hasher_end(&l->hasher);
-    text_to_hex(BYTES_OF(l->sums.list.b), hex);
+    l->sums.checksum_list_hash = hasher_end(&l->hasher);
+    text_to_hex(BYTES_OF(l->sums.checksum_list_hash.b), hex);
     backup_label_encode(label, text);
     return buf_add_all(out, "guzheng/backup/v1\n", text, "\n", hex, "\n");
 }
 
-/* --- writing ---------------------------------------------------------------------------------- */
+/* --- writing the backup archive --------------------------------------------------------------- */
 
 struct backup_writer {
     int                         fd;
-    const _Atomic bool         *is_over;
+    const _Atomic bool         *is_stopping;
     struct backup_label         label;
     struct envelope            *envelope;
     struct backup_checksum_list list;
@@ -100,12 +102,12 @@ static enum gz_err sync_and_drop_page_cache(struct backup_writer *w)
     TRY(file_sync(w->fd));
     (void)posix_fadvise(w->fd, (off_t)w->flushed, 0, POSIX_FADV_DONTNEED);
     w->flushed = w->written;
-    return backup_free_space_check(w->fd, FLUSH_SIZE);
+    return backup_check_free_space(w->fd, FLUSH_SIZE);
 }
 
 static enum gz_err write_encrypted_output(struct backup_writer *w)
 {
-    if (*w->is_over) return GZ_BUSY;
+    if (*w->is_stopping) return GZ_BUSY;
     TRY(file_write_all(w->fd, w->sealed.p, w->sealed.n, w->written));
     w->written += w->sealed.n;
     w->sealed.n = 0;
@@ -114,63 +116,63 @@ static enum gz_err write_encrypted_output(struct backup_writer *w)
 }
 
 static enum gz_err encrypt_and_write_block(struct backup_writer        *w,
-                                           enum envelope_piece_position place)
+                                           enum envelope_piece_position position)
 {
-    TRY(envelope_encrypt_piece(w->envelope, (struct bytes){w->piece, w->piece_n}, place,
+    TRY(envelope_encrypt_piece(w->envelope, (struct bytes){w->piece, w->piece_n}, position,
                                &w->sealed));
     w->piece_n = 0;
     return write_encrypted_output(w);
 }
 
-static enum gz_err put_bytes(struct backup_writer *w, struct bytes add)
+static enum gz_err append_to_archive_stream(struct backup_writer *w, struct bytes data)
 {
-    while (add.n > 0) {
-        const size_t n = add.n < PIECE_SIZE - w->piece_n ? add.n : PIECE_SIZE - w->piece_n;
-        memcpy(w->piece + w->piece_n, add.p, n);
+    while (data.n > 0) {
+        const size_t n = data.n < PIECE_SIZE - w->piece_n ? data.n : PIECE_SIZE - w->piece_n;
+        memcpy(w->piece + w->piece_n, data.p, n);
         w->piece_n += n;
-        add = bytes_slice(add, n, add.n);
-        if (w->piece_n == PIECE_SIZE) TRY(encrypt_and_write_block(w, ENVELOPE_MORE));
+        data = bytes_slice(data, n, data.n);
+        if (w->piece_n == PIECE_SIZE) TRY(encrypt_and_write_block(w, ENVELOPE_NOT_LAST));
     }
     return GZ_OK;
 }
 
-static enum gz_err put_length_prefixed_chunk(struct backup_writer *w, struct bytes chunk)
+static enum gz_err write_length_prefixed_chunk(struct backup_writer *w, struct bytes chunk)
 {
     uint8_t length[4];
     write_be32(length, (uint32_t)chunk.n);
-    TRY(put_bytes(w, BYTES_OF(length)));
-    return put_bytes(w, chunk);
+    TRY(append_to_archive_stream(w, BYTES_OF(length)));
+    return append_to_archive_stream(w, chunk);
 }
 
-static enum gz_err put_archive_entry_header(struct backup_writer *w, uint8_t kind,
-                                            struct bytes name)
+static enum gz_err write_archive_entry_header(struct backup_writer *w, uint8_t kind,
+                                              struct bytes name)
 {
     if (kind != ENTRY_END && !backup_path_is_safe_relative(name)) return GZ_MALFORMED;
-    TRY(put_bytes(w, (struct bytes){&kind, 1}));
-    return put_length_prefixed_chunk(w, name);
+    TRY(append_to_archive_stream(w, (struct bytes){&kind, 1}));
+    return write_length_prefixed_chunk(w, name);
 }
 
-static enum gz_err finish_file_entry(struct backup_writer *w, const char *place, struct hash sum,
-                                     uint64_t size)
+static enum gz_err finish_file_entry(struct backup_writer *w, const char *archive_path,
+                                     struct hash checksum, uint64_t size)
 {
-    TRY(put_length_prefixed_chunk(w, (struct bytes){0}));
-    TRY(put_bytes(w, BYTES_OF(sum.b)));
-    return list_file(&w->list, place, sum, size);
+    TRY(write_length_prefixed_chunk(w, (struct bytes){0}));
+    TRY(append_to_archive_stream(w, BYTES_OF(checksum.b)));
+    return add_file_to_checksum_list(&w->list, archive_path, checksum, size);
 }
 
 enum gz_err backup_writer_open(int fd, const struct envelope_recipients *to,
-                               const struct backup_label *label, const _Atomic bool *is_over,
+                               const struct backup_label *label, const _Atomic bool *is_stopping,
                                struct backup_writer **out)
 {
     DEFER(backup_writer_close) struct backup_writer *w = calloc(1, sizeof *w);
     char                                             text[BACKUP_LABEL_SIZE];
     if (w == NULL) return GZ_MEMORY;
     w->fd = fd;
-    w->is_over = is_over;
+    w->is_stopping = is_stopping;
     w->label = *label;
     hasher_init(&w->list.hasher, SUITE_GM);
     backup_label_encode(label, text);
-    TRY(envelope_new(to, BACKUP_KIND, text, &w->envelope, &w->sealed));
+    TRY(envelope_begin_encryption(to, BACKUP_KIND, text, &w->envelope, &w->sealed));
     *out = w;
     w = NULL;
     return GZ_OK;
@@ -187,25 +189,26 @@ void backup_writer_close(struct backup_writer **w)
     *w = NULL;
 }
 
-enum gz_err backup_add_folder(struct backup_writer *w, const char *place)
+enum gz_err backup_add_folder(struct backup_writer *w, const char *archive_path)
 {
-    return put_archive_entry_header(w, ENTRY_FOLDER, bytes_str(place));
+    return write_archive_entry_header(w, ENTRY_FOLDER, bytes_str(archive_path));
 }
 
-enum gz_err backup_add_bytes(struct backup_writer *w, const char *place, struct bytes content)
+enum gz_err backup_add_bytes(struct backup_writer *w, const char *archive_path,
+                             struct bytes content)
 {
-    TRY(put_archive_entry_header(w, ENTRY_FILE, bytes_str(place)));
-    if (content.n > 0) TRY(put_length_prefixed_chunk(w, content));
-    return finish_file_entry(w, place, hash_of(SUITE_GM, content), content.n);
+    TRY(write_archive_entry_header(w, ENTRY_FILE, bytes_str(archive_path)));
+    if (content.n > 0) TRY(write_length_prefixed_chunk(w, content));
+    return finish_file_entry(w, archive_path, hash_of(SUITE_GM, content), content.n);
 }
 
-enum gz_err backup_add_file(struct backup_writer *w, const char *place, int fd)
+enum gz_err backup_add_file(struct backup_writer *w, const char *archive_path, int fd)
 {
     struct stat   st;
     struct hasher sum;
     off_t         at = 0;
     if (fstat(fd, &st) != 0) return GZ_CORRUPT;
-    TRY(put_archive_entry_header(w, ENTRY_FILE, bytes_str(place)));
+    TRY(write_archive_entry_header(w, ENTRY_FILE, bytes_str(archive_path)));
     hasher_init(&sum, SUITE_GM);
     while (at < st.st_size) {
         const off_t   left = st.st_size - at;
@@ -213,25 +216,26 @@ enum gz_err backup_add_file(struct backup_writer *w, const char *place, int fd)
         if (n < 0) return GZ_CORRUPT;
         if (n == 0) break; /* the file has shrunk meanwhile, as when an upload restarts */
         hasher_add(&sum, (struct bytes){w->chunk, (size_t)n});
-        TRY(put_length_prefixed_chunk(w, (struct bytes){w->chunk, (size_t)n}));
+        TRY(write_length_prefixed_chunk(w, (struct bytes){w->chunk, (size_t)n}));
         at += n;
     }
-    return finish_file_entry(w, place, hasher_end(&sum), (uint64_t)at);
+    return finish_file_entry(w, archive_path, hasher_end(&sum), (uint64_t)at);
 }
 
-enum gz_err backup_add_stream(struct backup_writer *w, const char *place, uint64_t size,
-                              enum gz_err (*take)(void *ctx, uint8_t *out, size_t n), void *ctx)
+enum gz_err backup_add_stream(struct backup_writer *w, const char *archive_path, uint64_t size,
+                              enum gz_err (*read_chunk)(void *ctx, uint8_t *out, size_t n),
+                              void *ctx)
 {
     struct hasher sum;
-    TRY(put_archive_entry_header(w, ENTRY_FILE, bytes_str(place)));
+    TRY(write_archive_entry_header(w, ENTRY_FILE, bytes_str(archive_path)));
     hasher_init(&sum, SUITE_GM);
     for (uint64_t at = 0; at < size; at += PIECE_SIZE) {
         const size_t n = size - at < PIECE_SIZE ? (size_t)(size - at) : PIECE_SIZE;
-        TRY(take(ctx, w->chunk, n));
+        TRY(read_chunk(ctx, w->chunk, n));
         hasher_add(&sum, (struct bytes){w->chunk, n});
-        TRY(put_length_prefixed_chunk(w, (struct bytes){w->chunk, n}));
+        TRY(write_length_prefixed_chunk(w, (struct bytes){w->chunk, n}));
     }
-    return finish_file_entry(w, place, hasher_end(&sum), size);
+    return finish_file_entry(w, archive_path, hasher_end(&sum), size);
 }
 
 enum gz_err backup_writer_end(struct backup_writer *w, struct signer *signer,
@@ -242,8 +246,8 @@ enum gz_err backup_writer_end(struct backup_writer *w, struct signer *signer,
     TRY(finish_checksum_list(&w->list, &w->label, &message));
     TRY(signer_sign(signer, buf_bytes(&message), signature));
     TRY(key_encode(signer_key(signer), &vkey));
-    TRY(put_archive_entry_header(w, ENTRY_END, buf_bytes(&vkey)));
-    TRY(put_bytes(w, BYTES_OF(signature)));
+    TRY(write_archive_entry_header(w, ENTRY_END, buf_bytes(&vkey)));
+    TRY(append_to_archive_stream(w, BYTES_OF(signature)));
     TRY(encrypt_and_write_block(w, ENVELOPE_LAST));
     TRY(file_sync(w->fd));
     *out = w->list.sums;
@@ -251,40 +255,41 @@ enum gz_err backup_writer_end(struct backup_writer *w, struct signer *signer,
     return GZ_OK;
 }
 
-/* --- unpacking -------------------------------------------------------------------------------- */
+/* --- unpacking the backup archive ------------------------------------------------------------- */
 
 struct backup_unpacker {
-    struct envelope            *from;
-    const _Atomic bool         *is_over;
-    int                         folder, list_file;
-    /* The bytes written to the checksum list, and the read offset at the last check of free
-     * space. */
-    uint64_t                    list_n, checked;
+    struct envelope            *envelope;
+    const _Atomic bool         *is_stopping;
+    int                         folder_fd, checksum_fd;
+    /* The size of the checksum list so far, and the read offset at which free disk space was last
+     * checked. */
+    uint64_t                    checksum_bytes, space_checked_at;
     struct bytes                rest; /* the unread part of the current decrypted block */
     struct backup_checksum_list list;
-    char                        name[BACKUP_PLACE_MAX + 1]; /* the current entry's name */
+    /* The path of the file or folder being unpacked */
+    char                        name[BACKUP_PLACE_MAX + 1];
 };
 
 static void backup_unpacker_fini(struct backup_unpacker *u)
 {
-    file_close(&u->folder);
-    file_close(&u->list_file);
+    file_close(&u->folder_fd);
+    file_close(&u->checksum_fd);
     buf_fini(&u->list.line);
 }
 
 static enum gz_err read_next_decrypted_block(struct backup_unpacker *u)
 {
-    if (*u->is_over) return GZ_BUSY;
-    if (envelope_has_ended(u->from)) return GZ_MISMATCH;
-    TRY(envelope_read_next_piece(u->from, &u->rest));
+    if (*u->is_stopping) return GZ_BUSY;
+    if (envelope_has_reached_last_piece(u->envelope)) return GZ_MISMATCH;
+    TRY(envelope_read_next_piece(u->envelope, &u->rest));
     progress_note();
-    if (envelope_offset(u->from) - u->checked < FLUSH_SIZE) return GZ_OK;
-    u->checked = envelope_offset(u->from);
-    return backup_free_space_check(u->folder, FLUSH_SIZE);
+    if (envelope_bytes_processed(u->envelope) - u->space_checked_at < FLUSH_SIZE) return GZ_OK;
+    u->space_checked_at = envelope_bytes_processed(u->envelope);
+    return backup_check_free_space(u->folder_fd, FLUSH_SIZE);
 }
 
-/* Takes between 1 and `max` bytes from the stream. */
-static enum gz_err take_stream_bytes(struct backup_unpacker *u, size_t max, struct bytes *out)
+/* Reads between 1 and `max` bytes from the decrypted backup. */
+static enum gz_err read_available_bytes(struct backup_unpacker *u, size_t max, struct bytes *out)
 {
     while (u->rest.n == 0) TRY(read_next_decrypted_block(u));
     *out = bytes_slice(u->rest, 0, max < u->rest.n ? max : u->rest.n);
@@ -292,56 +297,56 @@ static enum gz_err take_stream_bytes(struct backup_unpacker *u, size_t max, stru
     return GZ_OK;
 }
 
-static enum gz_err take_bytes(struct backup_unpacker *u, uint8_t *out, size_t n)
+static enum gz_err read_exact_bytes(struct backup_unpacker *u, uint8_t *out, size_t n)
 {
     struct bytes some;
     for (size_t at = 0; at < n; at += some.n) {
-        TRY(take_stream_bytes(u, n - at, &some));
+        TRY(read_available_bytes(u, n - at, &some));
         memcpy(out + at, some.p, some.n);
     }
     return GZ_OK;
 }
 
-static enum gz_err take_length(struct backup_unpacker *u, size_t *out)
+static enum gz_err read_length_prefix(struct backup_unpacker *u, size_t *out)
 {
     uint8_t length[4];
-    TRY(take_bytes(u, length, sizeof length));
+    TRY(read_exact_bytes(u, length, sizeof length));
     *out = read_be32(length);
     return GZ_OK;
 }
 
-static enum gz_err take_entry(struct backup_unpacker *u, uint8_t *kind)
+static enum gz_err read_archive_entry_header(struct backup_unpacker *u, uint8_t *kind)
 {
     size_t n = 0;
-    TRY(take_bytes(u, kind, 1));
-    TRY(take_length(u, &n));
+    TRY(read_exact_bytes(u, kind, 1));
+    TRY(read_length_prefix(u, &n));
     if (n > BACKUP_PLACE_MAX) return GZ_MISMATCH;
-    TRY(take_bytes(u, (uint8_t *)u->name, n));
+    TRY(read_exact_bytes(u, (uint8_t *)u->name, n));
     u->name[n] = 0;
     const struct bytes name = {(const uint8_t *)u->name, n};
     return *kind == ENTRY_END || backup_path_is_safe_relative(name) ? GZ_OK : GZ_MISMATCH;
 }
 
-static enum gz_err classify_unpack_error(const char *place)
+static enum gz_err classify_unpack_error(const char *path)
 {
     const int e = errno;
     if (e == EEXIST || e == ENOTDIR || e == EISDIR || e == ENAMETOOLONG) return GZ_MISMATCH;
-    log_line(LOG_ERROR, "backup", "cannot unpack %s: %s", place, strerror(e));
+    log_line(LOG_ERROR, "backup", "cannot unpack %s: %s", path, strerror(e));
     return GZ_IO;
 }
 
-static enum gz_err make_folder_at(int folder, const char *place)
+static enum gz_err make_folder_at(int folder_fd, const char *path)
 {
-    return mkdirat(folder, place, FOLDER_MODE) == 0 || errno == EEXIST
+    return mkdirat(folder_fd, path, FOLDER_MODE) == 0 || errno == EEXIST
                ? GZ_OK
-               : classify_unpack_error(place);
+               : classify_unpack_error(path);
 }
 
-static enum gz_err make_parents(int folder, char *place)
+static enum gz_err make_parent_folders(int folder_fd, char *path)
 {
-    for (char *slash = strchr(place, '/'); slash != NULL; slash = strchr(slash + 1, '/')) {
+    for (char *slash = strchr(path, '/'); slash != NULL; slash = strchr(slash + 1, '/')) {
         *slash = 0;
-        const enum gz_err e = make_folder_at(folder, place);
+        const enum gz_err e = make_folder_at(folder_fd, path);
         *slash = '/';
         TRY(e);
     }
@@ -350,15 +355,15 @@ static enum gz_err make_parents(int folder, char *place)
 
 /* Neither a backup nor the empty target folder has links, so a validated path cannot lead outside
  * the folder. */
-static enum gz_err create_file_at(int folder, char *place, int *fd)
+static enum gz_err create_file_at(int folder_fd, char *path, int *fd)
 {
     const int flags = O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC;
-    *fd = openat(folder, place, flags, FILE_MODE);
+    *fd = openat(folder_fd, path, flags, FILE_MODE);
     if (*fd < 0 && errno == ENOENT) {
-        TRY(make_parents(folder, place));
-        *fd = openat(folder, place, flags, FILE_MODE);
+        TRY(make_parent_folders(folder_fd, path));
+        *fd = openat(folder_fd, path, flags, FILE_MODE);
     }
-    return *fd >= 0 ? GZ_OK : classify_unpack_error(place);
+    return *fd >= 0 ? GZ_OK : classify_unpack_error(path);
 }
 
 static enum gz_err unpack_file(struct backup_unpacker *u)
@@ -369,37 +374,39 @@ static enum gz_err unpack_file(struct backup_unpacker *u)
     struct bytes          some;
     uint64_t              size = 0;
     size_t                left = 0;
-    TRY(create_file_at(u->folder, u->name, &fd));
+    TRY(create_file_at(u->folder_fd, u->name, &fd));
     hasher_init(&sum, SUITE_GM);
-    TRY(take_length(u, &left));
+    TRY(read_length_prefix(u, &left));
     while (left > 0) {
-        TRY(take_stream_bytes(u, left, &some));
+        TRY(read_available_bytes(u, left, &some));
         hasher_add(&sum, some);
         TRY(file_write_all(fd, some.p, some.n, size));
         size += some.n;
         left -= some.n;
-        if (left == 0) TRY(take_length(u, &left));
+        if (left == 0) TRY(read_length_prefix(u, &left));
     }
-    TRY(take_bytes(u, listed.b, sizeof listed.b));
+    TRY(read_exact_bytes(u, listed.b, sizeof listed.b));
     if (!hash_eq(listed, hasher_end(&sum))) return GZ_MISMATCH;
-    TRY(list_file(&u->list, u->name, listed, size));
-    TRY(file_write_all(u->list_file, u->list.line.p, u->list.line.n, u->list_n));
-    u->list_n += u->list.line.n;
+    TRY(add_file_to_checksum_list(&u->list, u->name, listed, size));
+    TRY(file_write_all(u->checksum_fd, u->list.line.p, u->list.line.n, u->checksum_bytes));
+    u->checksum_bytes += u->list.line.n;
     return GZ_OK;
 }
 
-static enum gz_err check_end(struct backup_unpacker *u, const struct backup_label *label)
+static enum gz_err verify_signature_and_end(struct backup_unpacker    *u,
+                                            const struct backup_label *label)
 {
     DEFER(buf_fini) struct buf message = {0};
     uint8_t                    signature[KEY_SIGNATURE_SIZE];
     struct key                *signer = &u->list.sums.signer;
     if (key_decode(bytes_str(u->name), signer) != GZ_OK) return GZ_MISMATCH;
-    TRY(take_bytes(u, signature, sizeof signature));
+    TRY(read_exact_bytes(u, signature, sizeof signature));
     TRY(finish_checksum_list(&u->list, label, &message));
     TRY(key_verify(signer, buf_bytes(&message), signature));
-    while (u->rest.n == 0 && !envelope_has_ended(u->from)) TRY(read_next_decrypted_block(u));
+    while (u->rest.n == 0 && !envelope_has_reached_last_piece(u->envelope))
+        TRY(read_next_decrypted_block(u));
     if (u->rest.n > 0) return GZ_MISMATCH;
-    const enum gz_err behind = envelope_read_next_piece(u->from, &u->rest);
+    const enum gz_err behind = envelope_read_next_piece(u->envelope, &u->rest);
     return behind == GZ_MISSING ? GZ_OK : behind;
 }
 
@@ -407,26 +414,27 @@ static enum gz_err unpack_entries(struct backup_unpacker *u)
 {
     for (;;) {
         uint8_t kind = 0;
-        TRY(take_entry(u, &kind));
+        TRY(read_archive_entry_header(u, &kind));
         if (kind == ENTRY_END) return GZ_OK;
         if (kind != ENTRY_FILE && kind != ENTRY_FOLDER) return GZ_MISMATCH;
-        if (kind == ENTRY_FOLDER) TRY(make_parents(u->folder, u->name));
-        TRY(kind == ENTRY_FILE ? unpack_file(u) : make_folder_at(u->folder, u->name));
+        if (kind == ENTRY_FOLDER) TRY(make_parent_folders(u->folder_fd, u->name));
+        TRY(kind == ENTRY_FILE ? unpack_file(u) : make_folder_at(u->folder_fd, u->name));
     }
 }
 
 enum gz_err backup_unpack(struct envelope *from, const struct backup_label *label,
-                          const char *folder, const _Atomic bool *is_over,
+                          const char *folder, const _Atomic bool *is_stopping,
                           struct backup_content_summary *out)
 {
     DEFER(backup_unpacker_fini)
-    struct backup_unpacker u = {.from = from, .is_over = is_over, .folder = -1, .list_file = -1};
-    char                   list_name[] = BACKUP_LIST_FILE;
+    struct backup_unpacker u = {
+        .envelope = from, .is_stopping = is_stopping, .folder_fd = -1, .checksum_fd = -1};
+    char list_name[] = BACKUP_LIST_FILE;
     hasher_init(&u.list.hasher, SUITE_GM);
-    if (file_open(folder, O_RDONLY | O_DIRECTORY, 0, &u.folder) != GZ_OK) return GZ_IO;
-    TRY(create_file_at(u.folder, list_name, &u.list_file));
+    if (file_open(folder, O_RDONLY | O_DIRECTORY, 0, &u.folder_fd) != GZ_OK) return GZ_IO;
+    TRY(create_file_at(u.folder_fd, list_name, &u.checksum_fd));
     TRY(unpack_entries(&u));
-    TRY(check_end(&u, label));
+    TRY(verify_signature_and_end(&u, label));
     *out = u.list.sums;
     return GZ_OK;
 }

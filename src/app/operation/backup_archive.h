@@ -1,9 +1,9 @@
 /* Writes and reads the files of a backup as one stream inside an encrypted envelope
  * (docs/dev/architecture.md, "Backup and journal"). Uses constant memory. */
 #pragma once
-#include "app/operation/backup_label.h"
+#include "app/operation/backup_labels_and_file_names.h"
 #include "host/signer.h"
-#include "vault/envelope.h"
+#include "vault/encrypted_envelope.h"
 
 enum {
     BACKUP_PLACE_MAX = 2048,           /* longest path inside a backup, in bytes */
@@ -11,38 +11,40 @@ enum {
 };
 
 /* Whether the path is relative and has no empty, "." or ".." component. */
-bool        backup_path_is_safe_relative(struct bytes place);
+bool        backup_path_is_safe_relative(struct bytes path);
 /* Checks the free space on the disk of the open file or folder `fd`. GZ_LIMIT: less than `bytes`
  * plus BACKUP_RESERVE is free. */
-enum gz_err backup_free_space_check(int fd, uint64_t bytes);
+enum gz_err backup_check_free_space(int fd, uint64_t bytes);
 
 struct backup_content_summary {
-    uint64_t    files, bytes; /* totals of the restored files */
-    struct hash list;         /* SM3 of the list of all files' checksums */
-    struct key  signer;       /* the key that signed the list of checksums */
-    bool        needs_store;  /* some originals are in an object store, not in the backup */
+    uint64_t    files, bytes;       /* the number and total size of the files in the backup */
+    struct hash checksum_list_hash; /* SM3 of the list of all files' checksums */
+    struct key  signer;             /* the key that signed the list of checksums */
+    bool needs_object_store; /* some evidence files are in an object store, not in the backup */
 };
 
 struct backup_writer;
 /* Starts writing a backup to `fd`, encrypted for the readers `to`. Borrows `fd` and the shutdown
- * flag `is_over`. If a vault is among the readers, the caller must hold the key gate (key_gate.h).
- * Every function that writes may fail with GZ_IO, with GZ_LIMIT if the disk is nearly full, or with
- * GZ_BUSY once *is_over is true. */
+ * flag. If a vault is among the readers, the caller must hold the lock against encryption key
+ * changes (key_gate.h). Every function that writes may fail with GZ_IO, with GZ_LIMIT if the disk
+ * is nearly full, or with GZ_BUSY once *is_stopping is true. */
 enum gz_err backup_writer_open(int fd, const struct envelope_recipients *to,
-                               const struct backup_label *label, const _Atomic bool *is_over,
+                               const struct backup_label *label, const _Atomic bool *is_stopping,
                                struct backup_writer **out);
 void        backup_writer_close(struct backup_writer **w); /* Use with DEFER. */
-/* Adds a folder with the path `place` to the backup. GZ_MALFORMED: the path is absolute or has an
- * empty, "." or ".." component. */
-enum gz_err backup_add_folder(struct backup_writer *w, const char *place);
-enum gz_err backup_add_bytes(struct backup_writer *w, const char *place, struct bytes content);
+/* Adds a folder with the path `archive_path` to the backup. GZ_MALFORMED: the path is absolute or
+ * has an empty, "." or ".." component. */
+enum gz_err backup_add_folder(struct backup_writer *w, const char *archive_path);
+enum gz_err backup_add_bytes(struct backup_writer *w, const char *archive_path,
+                             struct bytes content);
 /* Adds the file at its current length; data appended meanwhile is left out. GZ_CORRUPT: it cannot
  * be read. */
-enum gz_err backup_add_file(struct backup_writer *w, const char *place, int fd);
-/* Adds a file of `size` bytes. Each call of `take` supplies exactly the next n bytes, or returns an
- * error that is passed on. */
-enum gz_err backup_add_stream(struct backup_writer *w, const char *place, uint64_t size,
-                              enum gz_err (*take)(void *ctx, uint8_t *out, size_t n), void *ctx);
+enum gz_err backup_add_file(struct backup_writer *w, const char *archive_path, int fd);
+/* Adds a file of `size` bytes. Each call of `read_chunk` supplies exactly the next n bytes, or
+ * returns an error that is passed on. */
+enum gz_err backup_add_stream(struct backup_writer *w, const char *archive_path, uint64_t size,
+                              enum gz_err (*read_chunk)(void *ctx, uint8_t *out, size_t n),
+                              void *ctx);
 /* Signs the list of checksums and syncs the backup file. */
 enum gz_err backup_writer_end(struct backup_writer *w, struct signer *signer,
                               struct backup_content_summary *out);
@@ -53,7 +55,7 @@ enum gz_err backup_writer_end(struct backup_writer *w, struct signer *signer,
  * Creates files with mode 0600, folders with 0700, and BACKUP_LIST_FILE. Nothing is synced, and
  * after an error the folder is unusable. GZ_MISSING: the backup is truncated. GZ_MISMATCH: it was
  * altered, or its format, checksums or signature are wrong. GZ_LIMIT: the disk is nearly full.
- * GZ_BUSY: *is_over became true. GZ_IO: a read or write failed. */
+ * GZ_BUSY: *is_stopping became true. GZ_IO: a read or write failed. */
 enum gz_err backup_unpack(struct envelope *from, const struct backup_label *label,
-                          const char *folder, const _Atomic bool *is_over,
+                          const char *folder, const _Atomic bool *is_stopping,
                           struct backup_content_summary *out);

@@ -4,7 +4,7 @@
 #include <fcntl.h>
 #include <sys/stat.h>
 
-#include "app/operation/backup_plan.h"
+#include "app/operation/backup_file_plan.h"
 #include "base/refusal.h"
 #include "base/text.h"
 #include "host/error_text.h"
@@ -17,8 +17,8 @@ void backup_reader_fini(struct backup_reader *o)
     file_close(&o->fd);
 }
 
-static enum gz_err refuse_backup(const struct backup_reader *o, enum gz_err e, const char *reason,
-                                 struct buf *why)
+static enum gz_err report_unusable_backup(const struct backup_reader *o, enum gz_err e,
+                                          const char *reason, struct buf *why)
 {
     return refusef(why, e, "%s：%s", o->path, reason);
 }
@@ -28,11 +28,11 @@ enum gz_err backup_reader_read_label(struct backup_reader *o, const char *path, 
     o->path = path;
     o->fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
     if (o->fd < 0)
-        return refuse_backup(o, GZ_MISSING, errno == ENOENT ? "文件不存在" : "无权读取或读取失败",
-                             why);
+        return report_unusable_backup(o, GZ_MISSING,
+                                      errno == ENOENT ? "文件不存在" : "无权读取或读取失败", why);
     const enum gz_err e = backup_label_read(o->fd, &o->label);
     if (e == GZ_OK) return GZ_OK;
-    return refuse_backup(
+    return report_unusable_backup(
         o, e, e == GZ_MALFORMED ? "不是 guzheng backup 写出的备份，或其开头已损坏" : error_text(e),
         why);
 }
@@ -55,13 +55,13 @@ static const char altered[] = "内容已损坏或被改动：请用另一份副�
 enum gz_err backup_reader_unlock(struct backup_reader *o, const struct envelope_decryption_key *by,
                                  struct buf *why)
 {
-    const enum gz_err e = envelope_open(o->fd, BACKUP_KIND, by, &o->envelope);
+    const enum gz_err e = envelope_open_for_decryption(o->fd, BACKUP_KIND, by, &o->envelope);
     if (e == GZ_OK) return GZ_OK;
     if (e == GZ_DENIED && by->key != NULL) return report_wrong_backup_key(o, why);
     if (e == GZ_DENIED)
-        return refuse_backup(o, e, "本进程的主密钥无法解密该备份：不是本进程的备份，或已被改动",
-                             why);
-    return refuse_backup(o, e, e == GZ_MISMATCH ? altered : error_text(e), why);
+        return report_unusable_backup(
+            o, e, "本进程的主密钥无法解密该备份：不是本进程的备份，或已被改动", why);
+    return report_unusable_backup(o, e, e == GZ_MISMATCH ? altered : error_text(e), why);
 }
 
 static enum gz_err check_unpack_space(const struct backup_reader *o, const char *folder)
@@ -70,21 +70,21 @@ static enum gz_err check_unpack_space(const struct backup_reader *o, const char 
     struct stat           st;
     if (fstat(o->fd, &st) != 0 || file_open(folder, O_RDONLY | O_DIRECTORY, 0, &fd) != GZ_OK)
         return GZ_IO;
-    return backup_free_space_check(fd, (uint64_t)st.st_size);
+    return backup_check_free_space(fd, (uint64_t)st.st_size);
 }
 
 enum gz_err backup_reader_unpack(struct backup_reader *o, const char *folder,
-                                 const _Atomic bool *is_over, struct buf *why)
+                                 const _Atomic bool *is_stopping, struct buf *why)
 {
     enum gz_err e = check_unpack_space(o, folder);
-    if (e == GZ_OK) e = backup_unpack(o->envelope, &o->label, folder, is_over, &o->sums);
+    if (e == GZ_OK) e = backup_unpack(o->envelope, &o->label, folder, is_stopping, &o->content);
     if (e == GZ_OK) e = backup_manifest_read(folder, &o->manifest);
     switch (e) {
     case GZ_OK: return GZ_OK;
-    case GZ_MISSING: return refuse_backup(o, e, "文件不完整，末尾缺失：请重新复制", why);
-    case GZ_MISMATCH: return refuse_backup(o, e, altered, why);
+    case GZ_MISSING: return report_unusable_backup(o, e, "文件不完整，末尾缺失：请重新复制", why);
+    case GZ_MISMATCH: return report_unusable_backup(o, e, altered, why);
     case GZ_LIMIT: TRY(buf_addf(why, "%s 的磁盘无法容纳该备份：请释放空间", folder)); return e;
     case GZ_IO: TRY(buf_addf(why, "读取备份或写入 %s 时出错：请检查磁盘", folder)); return e;
-    default: return refuse_backup(o, e, error_text(e), why);
+    default: return report_unusable_backup(o, e, error_text(e), why);
     }
 }

@@ -11,7 +11,7 @@ struct backup_reader {
     struct backup_label label;
     struct envelope    *envelope;
     struct backup_content_summary
-            sums;     /* the backup's totals and signer; set by backup_reader_unpack */
+            content;  /* the backup's totals and signer; set by backup_reader_unpack */
     json_t *manifest; /* the backup's table of contents; set by backup_reader_unpack */
 };
 #define BACKUP_READER_NONE ((struct backup_reader){.fd = -1})
@@ -25,7 +25,7 @@ enum gz_err backup_reader_read_label(struct backup_reader *o, const char *path, 
 enum gz_err backup_reader_unlock(struct backup_reader *o, const struct envelope_decryption_key *by,
                                  struct buf *why);
 /* Unpacks the backup into the empty `folder` and reads its manifest. GZ_MISSING: the backup is
- * truncated. GZ_MISMATCH: it was altered. GZ_LIMIT: the disk is too full. GZ_BUSY: *is_over became
- * true. GZ_IO: a read or write failed. */
+ * truncated. GZ_MISMATCH: it was altered. GZ_LIMIT: the disk is too full. GZ_BUSY: *is_stopping
+ * became true. GZ_IO: a read or write failed. */
 enum gz_err backup_reader_unpack(struct backup_reader *o, const char *folder,
-                                 const _Atomic bool *is_over, struct buf *why);
+                                 const _Atomic bool *is_stopping, struct buf *why);

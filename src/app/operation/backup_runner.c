@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
-#include "app/operation/backup_plan.h"
+#include "app/operation/backup_file_plan.h"
 #include "app/outage.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
@@ -11,26 +11,27 @@
 #include "host/alarm.h"
 #include "host/file.h"
 #include "host/host.h"
-#include "host/metric.h"
+#include "host/metric_registry.h"
 #include "host/turn.h"
 #include "log/comeback.h"
 
 enum { DAY_S = 24 * 3600 };
 
 struct backup_runner {
-    struct backup_runner_options o;
+    struct backup_runner_options options;
     char                         scratch[BACKUP_PATH_SIZE];
-    char                         shelf_id[BACKUP_SHELF_ID_SIZE];
-    /* The hash of the configuration and its files at start-up or at the last backup. Guarded by the
-     * mutex `turn`. */
-    char                         settings[BACKUP_CONFIG_HASH_SIZE];
-    _Atomic bool                 is_over;
-    /* Serialises backups and their tests, which share the disk and the scratch folder. */
-    pthread_mutex_t              turn;
+    char                         backup_folder_id[BACKUP_FOLDER_ID_SIZE];
+    /* The hash of the configuration and its files at start-up or at the last backup. Guarded by
+     * task_lock. */
+    char                         config_hash[BACKUP_CONFIG_HASH_SIZE];
+    _Atomic bool                 is_stopping;
+    /* Lets only one backup or backup test run at a time, since they share the disk and the scratch
+     * folder. */
+    pthread_mutex_t              task_lock;
     /* The earliest times (monotonic clock) for the next attempts to make and to test a backup.
-     * Guarded by the mutex `turn`. */
-    int64_t                      make_from_ms, check_from_ms;
-    /* Guards the member `state`. A writer of `state` also holds the mutex `turn`. */
+     * Guarded by task_lock. */
+    int64_t                      next_backup_ms, next_test_ms;
+    /* Guards `state`. A writer of `state` also holds task_lock. */
     pthread_mutex_t              lock;
     struct backup_state          state;
 };
@@ -40,23 +41,23 @@ static void save_backup_state(struct backup_runner *d, const struct backup_state
     pthread_mutex_lock(&d->lock);
     d->state = *s;
     pthread_mutex_unlock(&d->lock);
-    if (backup_state_write(d->o.folder, s) != GZ_OK)
+    if (backup_state_write(d->options.data_folder, s) != GZ_OK)
         log_line(LOG_WARNING, "backup",
                  "what is known of backups cannot be kept for the next start");
 }
 
 /* Resolves the backup folder's path on first use. That can block on a network disk, so it must not
- * happen during start-up. The caller holds `turn`. */
-static enum gz_err identify_backup_folder(struct backup_runner *d)
+ * happen during start-up. The caller holds task_lock. */
+static enum gz_err compute_backup_folder_id_once(struct backup_runner *d)
 {
     DEFER(backup_plan_fini) struct backup_plan plan = {0};
     struct backup_state                        s = d->state;
-    if (d->o.shelf[0] == 0 || d->shelf_id[0] != 0) return GZ_OK;
-    TRY(backup_plan_init(&plan, d->o.source.own.role, d->o.source.config));
-    backup_target_identify(plan.manifest, d->shelf_id);
-    if (s.shelved_s == 0 || s.shelf[0] != 0) return GZ_OK;
+    if (d->options.backup_folder[0] == 0 || d->backup_folder_id[0] != 0) return GZ_OK;
+    TRY(backup_plan_init(&plan, d->options.source.label.role, d->options.source.config));
+    backup_folder_compute_id(plan.manifest, d->backup_folder_id);
+    if (s.folder_backup_s == 0 || s.backup_folder_id[0] != 0) return GZ_OK;
     /* Older releases did not store which backup folder they used, so the current one is assumed. */
-    memcpy(s.shelf, d->shelf_id, sizeof s.shelf);
+    memcpy(s.backup_folder_id, d->backup_folder_id, sizeof s.backup_folder_id);
     save_backup_state(d, &s);
     return GZ_OK;
 }
@@ -66,20 +67,20 @@ enum gz_err backup_runner_open(const struct backup_runner_options *o, struct bac
     DEFER(backup_runner_close) struct backup_runner *d = calloc(1, sizeof *d);
     struct backup_state                              s;
     if (d == NULL) return GZ_MEMORY;
-    (void)pthread_mutex_init(&d->turn, NULL);
+    (void)pthread_mutex_init(&d->task_lock, NULL);
     (void)pthread_mutex_init(&d->lock, NULL);
-    d->o = *o;
-    d->o.source.is_over = &d->is_over;
-    d->o.trial.source = &d->o.source;
-    TRY(path_join(o->folder, "backup-trial", d->scratch, sizeof d->scratch));
+    d->options = *o;
+    d->options.source.is_stopping = &d->is_stopping;
+    d->options.check_options.source = &d->options.source;
+    TRY(path_join(o->data_folder, "backup-trial", d->scratch, sizeof d->scratch));
     /* A killed test of a backup may have left its scratch folder behind. */
     TRY(folder_remove(d->scratch));
-    backup_config_hash_compute(o->source.config, d->settings);
-    backup_state_read(o->folder, &s);
+    backup_config_hash_compute(o->source.config, d->config_hash);
+    backup_state_read(o->data_folder, &s);
     d->state = s;
-    if (s.first_s == 0 && o->source.readers.keys_n > 0) {
-        s.first_s = clock_now().s;
-        TRY(backup_master_key_generation(o->source.bank, &s.generation));
+    if (s.first_start_s == 0 && o->source.readers.keys_n > 0) {
+        s.first_start_s = clock_now().s;
+        TRY(backup_read_master_key_generation(o->source.bank, &s.generation));
         save_backup_state(d, &s);
     }
     *out = d;
@@ -87,32 +88,32 @@ enum gz_err backup_runner_open(const struct backup_runner_options *o, struct bac
     return GZ_OK;
 }
 
-struct backup_source backup_runner_source(const struct backup_runner *d)
+struct process_to_back_up backup_runner_process_to_back_up(const struct backup_runner *d)
 {
-    return d->o.source;
+    return d->options.source;
 }
 
 void backup_runner_stop(struct backup_runner *d)
 {
-    d->is_over = true;
+    d->is_stopping = true;
 }
 
 void backup_runner_close(struct backup_runner **d)
 {
     if (*d == NULL) return;
-    (void)pthread_mutex_destroy(&(*d)->turn);
+    (void)pthread_mutex_destroy(&(*d)->task_lock);
     (void)pthread_mutex_destroy(&(*d)->lock);
     free(*d);
     *d = NULL;
 }
 
-/* --- called with `turn` held ------------------------------------------------------------------ */
+/* --- functions that are called with task_lock held -------------------------------------------- */
 
 static bool is_configured_backup_folder(const struct backup_runner *d, const char *folder)
 {
     struct stat a, b;
-    return stat(folder, &a) == 0 && stat(d->o.shelf, &b) == 0 && a.st_dev == b.st_dev &&
-           a.st_ino == b.st_ino;
+    return stat(folder, &a) == 0 && stat(d->options.backup_folder, &b) == 0 &&
+           a.st_dev == b.st_dev && a.st_ino == b.st_ino;
 }
 
 /* Checks whether the backup folder has disappeared, and sets the alarm. A folder that this process
@@ -120,11 +121,13 @@ static bool is_configured_backup_folder(const struct backup_runner *d, const cha
 static bool detect_backup_folder_gone(struct backup_runner *d)
 {
     struct backup_state s = d->state;
-    s.is_shelf_gone = d->o.shelf[0] != 0 && strcmp(s.shelf, d->shelf_id) == 0 &&
-                      !backup_target_exists(d->o.shelf, &d->o.source.own);
-    if (s.is_shelf_gone != d->state.is_shelf_gone) save_backup_state(d, &s);
-    alarm_set(ALARM_BACKUP_OLD, "folder_gone", s.is_shelf_gone ? ALARM_ORANGE : ALARM_NONE);
-    return s.is_shelf_gone;
+    s.is_backup_folder_gone =
+        d->options.backup_folder[0] != 0 && strcmp(s.backup_folder_id, d->backup_folder_id) == 0 &&
+        !backup_folder_is_recognised(d->options.backup_folder, &d->options.source.label);
+    if (s.is_backup_folder_gone != d->state.is_backup_folder_gone) save_backup_state(d, &s);
+    alarm_set_level(ALARM_BACKUP_OLD, "folder_gone",
+                    s.is_backup_folder_gone ? ALARM_ORANGE : ALARM_NONE);
+    return s.is_backup_folder_gone;
 }
 
 static enum gz_err fail_if_backup_folder_gone(struct backup_runner *d, struct buf *why)
@@ -133,70 +136,75 @@ static enum gz_err fail_if_backup_folder_gone(struct backup_runner *d, struct bu
     return refusef(why, GZ_IO,
                    "备份目录 %s 已不存在，或不是此前使用的目录：请挂载其磁盘；"
                    "确已更换磁盘的，请运行一次 backup --to %s",
-                   d->o.shelf, d->o.shelf);
+                   d->options.backup_folder, d->options.backup_folder);
 }
 
 static void alarm_if_config_not_backed_up(const struct backup_runner *d)
 {
-    const bool differ = d->state.settings[0] != 0 && strcmp(d->state.settings, d->settings) != 0;
-    alarm_set(ALARM_BACKUP_OLD, "settings", differ ? ALARM_YELLOW : ALARM_NONE);
+    const bool differ =
+        d->state.config_hash[0] != 0 && strcmp(d->state.config_hash, d->config_hash) != 0;
+    alarm_set_level(ALARM_BACKUP_OLD, "settings", differ ? ALARM_YELLOW : ALARM_NONE);
 }
 
-/* Whether the database may be an outdated copy: its restore is unconfirmed, or it lacks entries of
- * the log. Its backups must then not displace better ones, nor remove the journal that has the
- * missing data. */
+/* Whether the database may be an outdated copy, because its restore is unconfirmed or it lacks
+ * entries of the evidence log. A backup of such a copy must not displace better backups, or remove
+ * backup journal files that have the missing data. */
 static bool may_database_be_outdated(const struct bank *bank)
 {
     struct comeback c = {0};
-    if (outage_database_health().state == DB_SERVER_SET_BACK) return true;
+    if (outage_database_health().state == DB_SERVER_LOST_COMMITS) return true;
     return bank->folder != NULL && (comeback_read(bank->folder, &c) != GZ_OK || c.noticed_s != 0);
 }
 
 static void postpone_backup(struct backup_runner *d)
 {
-    d->make_from_ms = clock_monotonic_ms() + (int64_t)BACKUP_AGAIN_S * 1000;
+    d->next_backup_ms = clock_monotonic_ms() + (int64_t)BACKUP_AGAIN_S * 1000;
 }
 
-/* Removes the journal files from before the backup just made. This is not done for a backup written
- * outside the configured backup folder, because the backups in that folder still need the files. */
-static enum gz_err remove_old_journal_files(const struct backup_runner      *d,
-                                            const struct backup_make_result *made)
+/* Removes the backup journal files from before the backup just made. This is not done for a backup
+ * written outside the configured backup folder, because the backups in that folder still need the
+ * files. */
+static enum gz_err prune_backup_journal_after_backup(const struct backup_runner  *d,
+                                                     const struct created_backup *made)
 {
     DEFER(buf_fini) struct buf unheard = {0};
-    DB_SESSION(db, d->o.source.bank->pool);
-    return journal_drop_files_before_backup(db, &made->mark, &unheard);
+    DB_SESSION(db, d->options.source.bank->pool);
+    return backup_journal_drop_pre_backup_files(db, &made->journal_bounds, &unheard);
 }
 
 static enum gz_err make_backup_and_save_state(struct backup_runner *d, const char *folder,
-                                              struct backup_make_result *out, struct buf *why)
+                                              struct created_backup *out, struct buf *why)
 {
     struct backup_state s = d->state;
-    backup_config_hash_compute(d->o.source.config, d->settings);
-    TRY(backup_make(&d->o.source, folder, out, why));
+    backup_config_hash_compute(d->options.source.config, d->config_hash);
+    TRY(backup_create(&d->options.source, folder, out, why));
     s.made_s = backup_made_at(&out->label).s;
     s.generation = out->label.generation;
-    backup_name(&out->label, s.name);
-    text_to_hex(BYTES_OF(out->sums.list.b), s.sum);
+    backup_file_name(&out->label, s.name);
+    text_to_hex(BYTES_OF(out->content.checksum_list_hash.b), s.checksum);
     log_line(LOG_INFO, "backup", "made file=%s files=%llu bytes=%llu sum=%s", s.name,
-             (unsigned long long)out->sums.files, (unsigned long long)out->sums.bytes, s.sum);
+             (unsigned long long)out->content.files, (unsigned long long)out->content.bytes,
+             s.checksum);
     const bool is_shelved = is_configured_backup_folder(d, folder),
-               may_remove = !may_database_be_outdated(d->o.source.bank);
-    if (is_shelved) d->make_from_ms = 0;
-    if (may_remove && (is_shelved || d->o.shelf[0] == 0) &&
-        remove_old_journal_files(d, out) != GZ_OK) {
+               may_remove = !may_database_be_outdated(d->options.source.bank);
+    if (is_shelved) d->next_backup_ms = 0;
+    if (may_remove && (is_shelved || d->options.backup_folder[0] == 0) &&
+        prune_backup_journal_after_backup(d, out) != GZ_OK) {
         log_line(LOG_WARNING, "backup", "the older journal cannot be removed");
-        postpone_backup(d); /* avoid a loop if the journal keeps asking for a backup */
+        postpone_backup(d); /* else the failed clean-up could trigger backup after backup */
     }
-    if (is_shelved || d->o.shelf[0] == 0) memcpy(s.settings, d->settings, sizeof s.settings);
+    if (is_shelved || d->options.backup_folder[0] == 0)
+        memcpy(s.config_hash, d->config_hash, sizeof s.config_hash);
     if (is_shelved) {
-        if (backup_target_write_marker(folder, &out->label) != GZ_OK)
+        if (backup_folder_write_marker(folder, &out->label) != GZ_OK)
             log_line(LOG_WARNING, "backup", "the backup folder cannot be marked");
-        memcpy(s.shelf, d->shelf_id, sizeof s.shelf);
-        s.shelved_s = s.made_s;
-        s.shelved_generation = s.generation;
-        d->check_from_ms = 0;
-        alarm_set(ALARM_BACKUP_OLD, "not_made", ALARM_NONE);
-        if (may_remove && backup_prune(folder, &out->label, d->o.keep, s.proved_ms) != GZ_OK)
+        memcpy(s.backup_folder_id, d->backup_folder_id, sizeof s.backup_folder_id);
+        s.folder_backup_s = s.made_s;
+        s.folder_backup_generation = s.generation;
+        d->next_test_ms = 0;
+        alarm_set_level(ALARM_BACKUP_OLD, "not_made", ALARM_NONE);
+        if (may_remove && backup_prune(folder, &out->label, d->options.keep_count,
+                                       s.tested_backup_made_ms) != GZ_OK)
             log_line(LOG_WARNING, "backup", "older backups cannot be removed");
     }
     save_backup_state(d, &s);
@@ -205,139 +213,145 @@ static enum gz_err make_backup_and_save_state(struct backup_runner *d, const cha
     return GZ_OK;
 }
 
-static enum gz_err find_backup_to_test(const struct backup_runner *d, const char *place,
+static enum gz_err find_backup_to_test(const struct backup_runner *d, const char *location,
                                        char file[BACKUP_PATH_SIZE], struct buf *why)
 {
     struct stat st;
-    if (stat(place, &st) != 0 || !S_ISDIR(st.st_mode))
-        return path_join("", place, file, BACKUP_PATH_SIZE);
-    if (backup_find_newest(place, &d->o.source.own, file) == GZ_OK) return GZ_OK;
-    return refusef(why, GZ_MISSING, "%s 中没有本进程的备份：请先运行 guzheng backup", place);
+    if (stat(location, &st) != 0 || !S_ISDIR(st.st_mode))
+        return path_join("", location, file, BACKUP_PATH_SIZE);
+    if (backup_find_newest(location, &d->options.source.label, file) == GZ_OK) return GZ_OK;
+    return refusef(why, GZ_MISSING, "%s 中没有本进程的备份：请先运行 guzheng backup", location);
 }
 
 /* Tests a backup. Success is noted only for the newest one, since an older backup proves nothing
  * about the one that a restore would use. */
-static enum gz_err test_backup_and_save_state(struct backup_runner *d, const char *place,
-                                              char                        file[BACKUP_PATH_SIZE],
-                                              struct backup_check_result *out, struct buf *why)
+static enum gz_err test_backup_and_save_state(struct backup_runner *d, const char *location,
+                                              char                       file[BACKUP_PATH_SIZE],
+                                              struct backup_test_result *out, struct buf *why)
 {
     struct backup_state s = d->state;
-    TRY(find_backup_to_test(d, place, file, why));
-    TRY(backup_check(&d->o.trial, file, d->scratch, out, why));
+    TRY(find_backup_to_test(d, location, file, why));
+    TRY(backup_test_by_trial_restore(&d->options.check_options, file, d->scratch, out, why));
     log_line(LOG_INFO, "backup", "checked records=%llu certificates=%llu",
              (unsigned long long)out->records, (unsigned long long)out->certificates);
     const int64_t made_s = backup_made_at(&out->label).s;
-    const bool    is_misdated = s.made_s != 0 && made_s > s.made_s && made_s != s.shelved_s;
-    if (is_misdated || made_s < (d->o.shelf[0] != 0 ? s.shelved_s : s.made_s)) return GZ_OK;
+    const bool    is_misdated = s.made_s != 0 && made_s > s.made_s && made_s != s.folder_backup_s;
+    if (is_misdated || made_s < (d->options.backup_folder[0] != 0 ? s.folder_backup_s : s.made_s))
+        return GZ_OK;
     s.tested_s = clock_now().s;
-    s.proved_ms = out->label.made_ms;
-    alarm_set(ALARM_BACKUP_OLD, "not_checked", ALARM_NONE);
+    s.tested_backup_made_ms = out->label.made_ms;
+    alarm_set_level(ALARM_BACKUP_OLD, "not_checked", ALARM_NONE);
     save_backup_state(d, &s);
     return GZ_OK;
 }
 
-/* --- on request ------------------------------------------------------------------------------- */
+/* --- making and testing backups on request ---------------------------------------------------- */
 
 static enum gz_err report_no_backup_folder(const char *remedy, struct buf *why)
 {
     return refuse_all(why, GZ_MALFORMED, "配置中缺少 backup_folder：", remedy);
 }
 
-enum gz_err backup_runner_make(struct backup_runner *d, const char *folder,
-                               struct backup_make_result *out, struct buf *why)
+enum gz_err backup_runner_make_backup(struct backup_runner *d, const char *folder,
+                                      struct created_backup *out, struct buf *why)
 {
-    if (folder == NULL && d->o.shelf[0] == 0)
+    if (folder == NULL && d->options.backup_folder[0] == 0)
         return report_no_backup_folder("请用 --to 给出目录", why);
-    TURN_TAKE(d->turn);
-    TRY(identify_backup_folder(d));
+    TURN_TAKE(d->task_lock);
+    TRY(compute_backup_folder_id_once(d));
     if (folder == NULL) TRY(fail_if_backup_folder_gone(d, why));
-    return make_backup_and_save_state(d, folder == NULL ? d->o.shelf : folder, out, why);
+    return make_backup_and_save_state(d, folder == NULL ? d->options.backup_folder : folder, out,
+                                      why);
 }
 
-enum gz_err backup_runner_check(struct backup_runner *d, const char *place,
-                                char file[BACKUP_PATH_SIZE], struct backup_check_result *out,
-                                struct buf *why)
+enum gz_err backup_runner_test_backup(struct backup_runner *d, const char *location,
+                                      char file[BACKUP_PATH_SIZE], struct backup_test_result *out,
+                                      struct buf *why)
 {
-    if (place == NULL && d->o.shelf[0] == 0)
+    if (location == NULL && d->options.backup_folder[0] == 0)
         return report_no_backup_folder("请给出备份或其所在目录", why);
-    TURN_TAKE(d->turn);
-    TRY(identify_backup_folder(d));
-    if (place == NULL) TRY(fail_if_backup_folder_gone(d, why));
-    return test_backup_and_save_state(d, place == NULL ? d->o.shelf : place, file, out, why);
+    TURN_TAKE(d->task_lock);
+    TRY(compute_backup_folder_id_once(d));
+    if (location == NULL) TRY(fail_if_backup_folder_gone(d, why));
+    return test_backup_and_save_state(d, location == NULL ? d->options.backup_folder : location,
+                                      file, out, why);
 }
 
-/* --- on schedule ------------------------------------------------------------------------------ */
+/* --- making and testing backups on schedule --------------------------------------------------- */
 
 /* Decides whether making or testing a backup is due. A stored time more than a day ahead came from
  * a wrong clock, and counts as overdue. */
-enum backup_task backup_task_due_at(const struct backup_state *s, uint64_t generation,
-                                    int daily_minute, int64_t now_s)
+enum due_backup_task backup_task_due_now(const struct backup_state *s, uint64_t generation,
+                                         int daily_minute, int64_t now_s)
 {
     int64_t due_s =
         beijing_midnight(date_in_beijing((struct time){now_s, 0})).s + daily_minute * 60;
     if (due_s > now_s) due_s -= DAY_S;
-    if (s->shelved_generation != generation || s->shelved_s < due_s || s->shelved_s > now_s + DAY_S)
+    if (s->folder_backup_generation != generation || s->folder_backup_s < due_s ||
+        s->folder_backup_s > now_s + DAY_S)
         return BACKUP_MAKE_DUE;
     const bool is_tested =
         s->tested_s > now_s - BACKUP_CHECK_EVERY_S && s->tested_s <= now_s + DAY_S;
     return is_tested ? BACKUP_NOTHING_DUE : BACKUP_CHECK_DUE;
 }
 
-/* A backup is also due when the journal has restarted, because a journal is useless without a
- * backup to apply it to. */
-static enum gz_err find_due_backup_task(const struct backup_runner *d, enum backup_task *out)
+/* Finds out whether making or testing a backup is due. A backup is also due after the backup
+ * journal has restarted, because a journal is useless without a backup to replay it on. */
+static enum gz_err find_due_backup_task(const struct backup_runner *d, enum due_backup_task *out)
 {
     uint64_t generation = 0;
-    DB_SESSION(db, d->o.source.bank->pool);
-    const struct journal_health journal = journal_health(db);
-    TRY(backup_master_key_generation(d->o.source.bank, &generation));
-    *out = backup_task_due_at(&d->state, generation, d->o.daily_minute, clock_now().s);
-    if (journal.is_kept && !journal.is_backed && journal.trouble == NULL) *out = BACKUP_MAKE_DUE;
-    if (journal.rows.state == JOURNAL_WAL_UNBACKED) *out = BACKUP_MAKE_DUE;
-    if (strcmp(d->state.settings, d->settings) != 0) *out = BACKUP_MAKE_DUE;
-    /* No backup is attempted while the journal's disk is unreachable. An attempt would fail, and
-     * then delay the backup that is due when the disk returns. */
-    if (journal.is_skipped) *out = BACKUP_NOTHING_DUE;
+    DB_SESSION(db, d->options.source.bank->pool);
+    const struct backup_journal_health journal = backup_journal_get_health(db);
+    TRY(backup_read_master_key_generation(d->options.source.bank, &generation));
+    *out = backup_task_due_now(&d->state, generation, d->options.daily_minute, clock_now().s);
+    if (journal.is_enabled && !journal.has_backup && journal.error_text == NULL)
+        *out = BACKUP_MAKE_DUE;
+    if (journal.wal_status.state == JOURNAL_WAL_NO_BACKUP) *out = BACKUP_MAKE_DUE;
+    if (strcmp(d->state.config_hash, d->config_hash) != 0) *out = BACKUP_MAKE_DUE;
+    /* No backup is attempted while the backup journal's disk is unreachable. An attempt would fail,
+     * and then delay the backup that is due when the disk returns. */
+    if (journal.is_disk_bypassed) *out = BACKUP_NOTHING_DUE;
     return GZ_OK;
 }
 
 static void report_backup_failure(const struct backup_runner *d, const char *subject,
                                   enum alarm_level level, const struct buf *why)
 {
-    if (d->is_over) return;
+    if (d->is_stopping) return;
     log_line(LOG_ERROR, "backup", "%s: %.*s", subject, (int)why->n,
              why->n == 0 ? "" : (const char *)why->p);
-    alarm_set(ALARM_BACKUP_OLD, subject, level);
+    alarm_set_level(ALARM_BACKUP_OLD, subject, level);
 }
 
 void backup_runner_run_due_task(struct backup_runner *d)
 {
     DEFER(buf_fini) struct buf why = {0};
-    struct backup_make_result  made;
-    struct backup_check_result checked;
-    enum backup_task           duty = BACKUP_NOTHING_DUE;
-    TURN_TAKE(d->turn);
-    if (identify_backup_folder(d) != GZ_OK) return;
-    if (d->o.shelf[0] == 0) alarm_if_config_not_backed_up(d);
-    if (detect_backup_folder_gone(d) || d->o.shelf[0] == 0 ||
-        find_due_backup_task(d, &duty) != GZ_OK)
+    struct created_backup      made;
+    struct backup_test_result  checked;
+    enum due_backup_task       task = BACKUP_NOTHING_DUE;
+    TURN_TAKE(d->task_lock);
+    if (compute_backup_folder_id_once(d) != GZ_OK) return;
+    if (d->options.backup_folder[0] == 0) alarm_if_config_not_backed_up(d);
+    if (detect_backup_folder_gone(d) || d->options.backup_folder[0] == 0 ||
+        find_due_backup_task(d, &task) != GZ_OK)
         return;
-    if (duty == BACKUP_NOTHING_DUE || may_database_be_outdated(d->o.source.bank)) return;
-    if (duty == BACKUP_MAKE_DUE && clock_monotonic_ms() >= d->make_from_ms) {
-        const enum gz_err e = make_backup_and_save_state(d, d->o.shelf, &made, &why);
+    if (task == BACKUP_NOTHING_DUE || may_database_be_outdated(d->options.source.bank)) return;
+    if (task == BACKUP_MAKE_DUE && clock_monotonic_ms() >= d->next_backup_ms) {
+        const enum gz_err e = make_backup_and_save_state(d, d->options.backup_folder, &made, &why);
         if (e != GZ_OK) report_backup_failure(d, "not_made", ALARM_YELLOW, &why);
         if (e != GZ_OK) postpone_backup(d);
     }
-    if (duty == BACKUP_CHECK_DUE && clock_monotonic_ms() >= d->check_from_ms) {
-        d->check_from_ms = clock_monotonic_ms() + BACKUP_CHECK_AGAIN_S * 1000;
-        if (test_backup_and_save_state(d, d->o.shelf, made.path, &checked, &why) != GZ_OK)
+    if (task == BACKUP_CHECK_DUE && clock_monotonic_ms() >= d->next_test_ms) {
+        d->next_test_ms = clock_monotonic_ms() + BACKUP_CHECK_AGAIN_S * 1000;
+        if (test_backup_and_save_state(d, d->options.backup_folder, made.path, &checked, &why) !=
+            GZ_OK)
             report_backup_failure(d, "not_checked", ALARM_ORANGE, &why);
     }
 }
 
-static int64_t seconds_since_or_since_start(int64_t at_s, int64_t first_s)
+static int64_t age_in_seconds(int64_t at_s, int64_t fallback_s)
 {
-    const int64_t age_s = clock_now().s - (at_s != 0 ? at_s : first_s);
+    const int64_t age_s = clock_now().s - (at_s != 0 ? at_s : fallback_s);
     return age_s > 0 ? age_s : 0;
 }
 
@@ -347,12 +361,13 @@ void backup_runner_update_metrics(struct backup_runner *d)
     pthread_mutex_lock(&d->lock);
     const struct backup_state s = d->state;
     pthread_mutex_unlock(&d->lock);
-    metric_set(METRIC_BACKUP_AGE, "", seconds_since_or_since_start(s.made_s, s.first_s));
-    metric_set(METRIC_BACKUP_TESTED, "", seconds_since_or_since_start(s.tested_s, s.first_s));
-    /* A backup dated in the future raises an alarm, because its age would read 0 until that
-     * date. */
+    metric_set(METRIC_BACKUP_AGE, "", age_in_seconds(s.made_s, s.first_start_s));
+    metric_set(METRIC_BACKUP_TESTED, "", age_in_seconds(s.tested_s, s.first_start_s));
+    /* A backup dated in the future raises an alarm, because the backup age metric would stay at 0
+     * until that date. */
     const bool is_ahead = s.made_s > clock_now().s + DAY_S;
-    alarm_set(ALARM_BACKUP_OLD, "future", is_ahead ? ALARM_YELLOW : ALARM_NONE);
-    if (backup_master_key_generation(d->o.source.bank, &generation) != GZ_OK) return;
-    alarm_set(ALARM_BACKUP_OLD, "destroyed", generation > s.generation ? ALARM_RED : ALARM_NONE);
+    alarm_set_level(ALARM_BACKUP_OLD, "future", is_ahead ? ALARM_YELLOW : ALARM_NONE);
+    if (backup_read_master_key_generation(d->options.source.bank, &generation) != GZ_OK) return;
+    alarm_set_level(ALARM_BACKUP_OLD, "destroyed",
+                    generation > s.generation ? ALARM_RED : ALARM_NONE);
 }

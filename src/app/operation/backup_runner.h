@@ -1,8 +1,8 @@
 /* Runs the requested and the scheduled backups of a running bank or court platform, one at a time,
- * and tracks their state. `shelf` is the configured backup folder. Thread-safe. */
+ * and tracks their state. Thread-safe. */
 #pragma once
-#include "app/operation/backup_check.h"
-#include "app/operation/backup_state.h"
+#include "app/operation/backup_trial_restore.h"
+#include "app/operation/backup_status_file.h"
 
 enum {
     BACKUP_CHECK_EVERY_S = 7 * 24 * 3600,
@@ -12,33 +12,34 @@ enum {
 
 /* The options of the backup runner. The pointers must stay valid until backup_runner_close. */
 struct backup_runner_options {
-    /* The process to back up. backup_runner_open sets its shutdown flag `is_over`. */
-    struct backup_source        source;
-    /* The inputs for testing a backup. backup_runner_open sets their member `source`. */
-    struct backup_check_options trial;
-    const char                 *folder; /* the process's data folder */
-    const char                 *shelf;  /* the folder for scheduled backups; "": none */
-    unsigned                    keep;   /* how many scheduled backups to keep */
+    /* The process to back up. backup_runner_open sets its shutdown flag `is_stopping`. */
+    struct process_to_back_up  source;
+    /* The inputs for testing a backup. backup_runner_open fills in their `source`. */
+    struct backup_test_options check_options;
+    const char                *data_folder;   /* the process's data folder */
+    const char                *backup_folder; /* the folder for scheduled backups; "": none */
+    unsigned                   keep_count;    /* how many scheduled backups to keep */
     /* time of the daily backup, in minutes after midnight in Beijing */
-    int                         daily_minute;
+    int                        daily_minute;
 };
 struct backup_runner;
 enum gz_err backup_runner_open(const struct backup_runner_options *o, struct backup_runner **out);
-/* Makes running work end soon with GZ_BUSY. Later requests fail in the same way. */
+/* Makes a running backup or backup test end soon with GZ_BUSY. Later requests fail in the same
+ * way. */
 void        backup_runner_stop(struct backup_runner *d);
 void        backup_runner_close(struct backup_runner **d); /* Use with DEFER. */
 
-struct backup_source backup_runner_source(const struct backup_runner *d);
+struct process_to_back_up backup_runner_process_to_back_up(const struct backup_runner *d);
 
 /* Makes a backup in `folder` and records it in the runner's state. If `folder` is NULL, the
  * configured backup folder is used. */
-enum gz_err backup_runner_make(struct backup_runner *d, const char *folder,
-                               struct backup_make_result *out, struct buf *why);
-/* Tests a backup by a trial restore, and writes its path to `file`. `place` is a backup file, or a
- * folder whose newest backup is tested, or NULL for the configured backup folder. */
-enum gz_err backup_runner_check(struct backup_runner *d, const char *place,
-                                char file[BACKUP_PATH_SIZE], struct backup_check_result *out,
-                                struct buf *why);
+enum gz_err backup_runner_make_backup(struct backup_runner *d, const char *folder,
+                                      struct created_backup *out, struct buf *why);
+/* Tests a backup by a trial restore, and writes its path to `file`. `location` is a backup file, or
+ * a folder whose newest backup is tested, or NULL for the configured backup folder. */
+enum gz_err backup_runner_test_backup(struct backup_runner *d, const char *location,
+                                      char file[BACKUP_PATH_SIZE], struct backup_test_result *out,
+                                      struct buf *why);
 
 /* Makes or tests a backup if one is due. The outcome goes to the log and the alarms. */
 void backup_runner_run_due_task(struct backup_runner *d);
@@ -46,8 +47,8 @@ void backup_runner_run_due_task(struct backup_runner *d);
  * Does not wait for a running backup. */
 void backup_runner_update_metrics(struct backup_runner *d);
 
-enum backup_task { BACKUP_NOTHING_DUE, BACKUP_MAKE_DUE, BACKUP_CHECK_DUE };
-/* Returns what is due for a process that has a backup folder. `generation` is that of its current
- * master keys. */
-enum backup_task backup_task_due_at(const struct backup_state *s, uint64_t generation,
-                                    int daily_minute, int64_t now_s);
+enum due_backup_task { BACKUP_NOTHING_DUE, BACKUP_MAKE_DUE, BACKUP_CHECK_DUE };
+/* Returns whether making a backup, testing one, or nothing is due, for a process that has a backup
+ * folder. `generation` is the version of its current master keys. */
+enum due_backup_task backup_task_due_now(const struct backup_state *s, uint64_t generation,
+                                         int daily_minute, int64_t now_s);

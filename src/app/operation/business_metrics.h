@@ -1,16 +1,19 @@
-/* Metrics of the bank's work that are computed from its database (docs/reference/alarms.md). They
- * are read separately, so they add no work to intake and publishing. */
+/* Metrics of the bank's work (docs/reference/alarms.md). They are computed by separate database
+ * queries, so they do not slow down the receiving and publishing of records. */
 #pragma once
-#include "app/operation/stored_json.h"
+#include "app/operation/file_backed_json.h"
 #include "base/time.h"
 #include "store/db/db.h"
 
-/* Updates publish_seconds with the records from log index *seen on, and advances *seen. Also sets
- * unpublished_oldest_seconds. If *seen is UINT64_MAX, starts from the current end. */
-enum gz_err update_publishing_delay_metrics(struct db *db, struct time now, uint64_t *seen);
-/* Sets compared_seconds: the time since the last full reconciliation, or else since the first
- * start. *kept stores that time across restarts. `full_s` is this process's last full
- * reconciliation, or 0. */
-void update_reconciliation_age_metric(struct stored_json *kept, int64_t full_s, struct time now);
+/* Adds to the metric publish_seconds the delay of each record published from the log index
+ * *next_log_index on, and advances that index. UINT64_MAX starts at the log's end. Also sets the
+ * metric unpublished_oldest_seconds. */
+enum gz_err update_publishing_delay_metrics(struct db *db, struct time now,
+                                            uint64_t *next_log_index);
+/* Sets the metric compared_seconds: the time since the last full reconciliation, or else since the
+ * first start. *state preserves that time across restarts. `last_reconciliation_s` is 0 if this
+ * process has run none. */
+void update_reconciliation_age_metric(struct file_backed_json *state, int64_t last_reconciliation_s,
+                                      struct time now);
 /* Sets the metrics robot_failures_ratio, users and suits_year. */
 enum gz_err update_usage_metrics(struct db *db, struct time now);

@@ -1,35 +1,37 @@
-/* The state of an active/standby pair as one machine sees it. `guzheng pair`, `guzheng status` and
- * the alarms page all show this report. */
+/* The failover status of an active and a standby machine, as one of them sees it. `guzheng pair`,
+ * `guzheng status` and the alarms page all show it. */
 #pragma once
 #include <jansson.h>
 
 #include "store/db/pg_lease.h"
 
-enum pair_role { PAIR_NONE, PAIR_STANDBY, PAIR_ACTIVE };
+enum failover_role { PAIR_NONE, PAIR_STANDBY, PAIR_ACTIVE };
 
-struct pair_report {
-    enum pair_role        role; /* This machine's role in the pair. */
-    char                  own_home[sizeof((struct db_server){0}.home)];
+struct failover_status {
+    enum failover_role    role; /* Whether this machine is active or standby. */
+    char                  own_machine_id[sizeof((struct db_server){0}.home)];
     struct lease_state    lease;
-    struct lease_takeover last;
+    struct lease_takeover last_takeover;
     /* The database is unreachable, so the report may be out of date. */
-    bool                  is_cut_off;
+    bool                  is_database_unreachable;
 };
 
-enum pair_role pair_report_role_in_lease(const struct lease_state *s, const char *home);
+enum failover_role failover_role_from_lease(const struct lease_state *s, const char *machine_id);
 /* Returns why the standby could not take over now, with the remedy, or NULL if it is ready. */
-const char    *pair_report_problem_text(const struct pair_report *r);
-/* Returns the length of the host name at the start of `home`, the text that identifies a machine of
- * the pair. The host name ends at the first colon. */
-int            pair_report_host_name_length(const char *home);
-/* Encodes the report as a new object, or returns NULL if memory ran out: {"role", "is_ready",
- * "trouble", "epoch", "takeovers", "active", "standby", "last_takeover", "lines"}. A machine is
- * null or {"host", "version", "is_alive", "is_this_machine"}. The last takeover is null or
- * {"epoch", "at", "is_planned", "from", "to"}. "lines" has the same for people, as [{"name",
- * "says"}]. */
-json_t        *pair_report_encode(const struct pair_report *r);
+const char        *failover_status_problem_text(const struct failover_status *r);
+/* Returns the length of the host name at the start of `machine_id`. The host name ends at the first
+ * colon. */
+int                machine_id_host_name_length(const char *machine_id);
+/* Encodes the report as a new object, or returns NULL if memory ran out. Its fields are "role",
+ * "is_ready", "trouble", "epoch", "takeovers", and:
+ *   "active", "standby": null or {"host", "version", "is_alive", "is_this_machine"}
+ *   "last_takeover": null or {"epoch", "at", "is_planned", "from", "to"}
+ *   "lines": the same facts as display text, [{"name", "says"}] */
+json_t            *failover_status_encode(const struct failover_status *r);
 
-/* Stores this process's report on the pair, for pair_report_encode_published. Thread-safe. */
-void    pair_report_publish(const struct pair_report *r);
-/* Encodes the stored report. Returns NULL on a single machine. */
+/* Stores the current failover status, which pair_report_encode_published then returns.
+ * Thread-safe. */
+void    failover_status_set_current(const struct failover_status *r);
+/* Encodes the failover status last stored by failover_status_set_current. Returns NULL on a machine
+ * without failover. */
 json_t *pair_report_encode_published(void);

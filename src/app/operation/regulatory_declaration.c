@@ -26,20 +26,20 @@ static const struct config_row declaration_rows[] = {
      .fields = change_fields, .fields_n = COUNT_OF(change_fields)},
     {"assessments", CONFIG_STRINGS, .max = DECLARED_LIST_MAX, .sentence = "各项评估的名称"}};
 
-const char *earliest_expiry_matching_name(const struct config *bank, const char *word)
+const char *config_earliest_expiry_date(const struct config *bank, const char *keyword)
 {
     const char *earliest = NULL;
     for (size_t i = 0; i < config_count(bank, "expires"); i++) {
         const struct config *row = config_map_at(bank, "expires", i);
         const char          *until = config_text(row, "until");
-        if (until[0] == 0 || strstr(config_text(row, "what"), word) == NULL) continue;
+        if (until[0] == 0 || strstr(config_text(row, "what"), keyword) == NULL) continue;
         if (earliest == NULL || strcmp(until, earliest) < 0) earliest = until;
     }
     return earliest;
 }
 
-static json_t *two_field_list_to_json(const struct config *c, const char *name,
-                                      const struct config_row fields[2])
+static json_t *two_field_config_list_to_json(const struct config *c, const char *name,
+                                             const struct config_row fields[2])
 {
     json_t *list = json_array();
     for (size_t i = 0; i < config_count(c, name); i++) {
@@ -51,18 +51,19 @@ static json_t *two_field_list_to_json(const struct config *c, const char *name,
     return list;
 }
 
-static json_t *declared_assessments(const struct config *c, const struct config *bank)
+static json_t *declared_assessments_to_json(const struct config *c, const struct config *bank)
 {
     json_t *list = json_array();
     for (size_t i = 0; i < config_count(c, "assessments"); i++) {
         const char *name = config_text_at(c, "assessments", i);
         (void)json_array_append_new(list, json_pack("{ss ss*}", "name", name, "until",
-                                                    earliest_expiry_matching_name(bank, name)));
+                                                    config_earliest_expiry_date(bank, name)));
     }
     return list;
 }
 
-static enum gz_err check_change_days(const struct config *c, const char *path, struct buf *why)
+static enum gz_err check_declared_change_dates(const struct config *c, const char *path,
+                                               struct buf *why)
 {
     const size_t before = why->n;
     for (size_t i = 0; i < config_count(c, "changes"); i++) {
@@ -81,13 +82,13 @@ enum gz_err regulatory_declaration_read(const struct config *bank, json_t **out,
     *out = NULL;
     if (path[0] == 0) return GZ_OK;
     TRY(config_read(path, declaration_rows, COUNT_OF(declaration_rows), &c, why));
-    TRY(check_change_days(c, path, why));
+    TRY(check_declared_change_dates(c, path, why));
     *out = json_pack("{ss ss ss ss sI sI so so so}", "number", config_text(c, "number"), "name",
                      config_text(c, "name"), "operator", config_text(c, "operator"), "purpose",
                      config_text(c, "purpose"), "users", (json_int_t)config_integer(c, "users"),
                      "suits_a_year", (json_int_t)config_integer(c, "suits_a_year"), "risks",
-                     two_field_list_to_json(c, "risks", risk_fields), "changes",
-                     two_field_list_to_json(c, "changes", change_fields), "assessments",
-                     declared_assessments(c, bank));
+                     two_field_config_list_to_json(c, "risks", risk_fields), "changes",
+                     two_field_config_list_to_json(c, "changes", change_fields), "assessments",
+                     declared_assessments_to_json(c, bank));
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }

@@ -9,5 +9,5 @@
  * setting. *why lists every validation error. */
 enum gz_err regulatory_declaration_read(const struct config *bank, json_t **out, struct buf *why);
 /* Returns the earliest expiry date among the entries of the setting `expires` whose name contains
- * `word`, or NULL. */
-const char *earliest_expiry_matching_name(const struct config *bank, const char *word);
+ * `keyword`, or NULL. */
+const char *config_earliest_expiry_date(const struct config *bank, const char *keyword);

@@ -40,29 +40,29 @@ static const char settings[] = "listen_addresses = ''\n"
                                "log_error_verbosity = terse\n"
                                "log_min_error_statement = panic\n";
 
-/* --- the folder ------------------------------------------------------------------------------- */
+/* --- preparing the temporary server's data folder --------------------------------------------- */
 
-static enum gz_err write_config_file(int folder, const char *name, const char *text)
+static enum gz_err write_config_file(int folder_fd, const char *name, const char *text)
 {
     DEFER(file_close)
-    int fd = openat(folder, name, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, FILE_MODE);
+    int fd = openat(folder_fd, name, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, FILE_MODE);
     return fd < 0 ? GZ_IO : file_write_all(fd, text, strlen(text), 0);
 }
 
-static enum gz_err rename_config_file(int folder, const char *from, const char *to)
+static enum gz_err rename_config_file(int folder_fd, const char *from, const char *to)
 {
-    return renameat(folder, from, folder, to) == 0 || errno == ENOENT ? GZ_OK : GZ_IO;
+    return renameat(folder_fd, from, folder_fd, to) == 0 || errno == ENOENT ? GZ_OK : GZ_IO;
 }
 
 /* Writes the temporary server's configuration files. No password is required, because anybody who
  * can reach the socket can also read the data files. */
-static enum gz_err write_recovery_config(int folder)
+static enum gz_err write_recovery_config(int folder_fd)
 {
-    (void)unlinkat(folder, "standby.signal", 0);
-    TRY(rename_config_file(folder, ALTERED_FILE, ASIDE_FILE));
-    TRY(write_config_file(folder, SETTINGS_FILE, settings));
-    TRY(write_config_file(folder, ACCESS_FILE, "local all all trust\n"));
-    return write_config_file(folder, "recovery.signal", "");
+    (void)unlinkat(folder_fd, "standby.signal", 0);
+    TRY(rename_config_file(folder_fd, ALTERED_FILE, ASIDE_FILE));
+    TRY(write_config_file(folder_fd, SETTINGS_FILE, settings));
+    TRY(write_config_file(folder_fd, ACCESS_FILE, "local all all trust\n"));
+    return write_config_file(folder_fd, "recovery.signal", "");
 }
 
 static enum gz_err chown_to_postgres(char *path, struct buf *why)
@@ -81,12 +81,12 @@ static enum gz_err chown_to_postgres(char *path, struct buf *why)
     return is_handed ? GZ_OK : GZ_IO;
 }
 
-/* --- the server ------------------------------------------------------------------------------- */
+/* --- starting and stopping the temporary server ----------------------------------------------- */
 
 /* Looks for the "ready" line in postmaster.pid, as pg_ctl does. */
-static bool is_server_ready(int folder)
+static bool is_server_ready(int folder_fd)
 {
-    DEFER(file_close) int fd = openat(folder, "postmaster.pid", O_RDONLY | O_CLOEXEC);
+    DEFER(file_close) int fd = openat(folder_fd, "postmaster.pid", O_RDONLY | O_CLOEXEC);
     char                  text[TEXT_SIZE] = "";
     return fd >= 0 && read(fd, text, sizeof text - 1) > 0 && strstr(text, "\nready") != NULL;
 }
@@ -99,8 +99,9 @@ static enum gz_err report_server_failure(const struct temporary_postgres *s, str
 }
 
 enum gz_err temporary_postgres_start(struct temporary_postgres  *s,
-                                     const struct backup_reader *backup, const char *unpacked,
-                                     const _Atomic bool *is_over, struct buf *why)
+                                     const struct backup_reader *backup,
+                                     const char *unpacked_folder, const _Atomic bool *is_cancelled,
+                                     struct buf *why)
 {
     static const char settings_option[] =
         "--config-file=" POSTGRES_PROGRAM_FOLDER "/" SETTINGS_FILE;
@@ -109,7 +110,7 @@ enum gz_err temporary_postgres_start(struct temporary_postgres  *s,
         json_object_get(backup_manifest_postgres_info(backup->manifest), "version");
     char path[BACKUP_PATH_SIZE];
     s->backup = backup;
-    TRY(path_join(unpacked, BACKUP_CLUSTER_FOLDER, path, sizeof path));
+    TRY(path_join(unpacked_folder, BACKUP_CLUSTER_FOLDER, path, sizeof path));
     TRY(file_open(path, O_RDONLY | O_DIRECTORY, 0, &s->folder));
     TRY(write_recovery_config(s->folder));
     if (geteuid() == 0) TRY(chown_to_postgres(path, why));
@@ -117,11 +118,11 @@ enum gz_err temporary_postgres_start(struct temporary_postgres  *s,
                                                   .arguments = arguments,
                                                   .environment =
                                                       (const char *const[]){"LC_ALL=C", NULL},
-                                                  .output = -1,
-                                                  .folder = s->folder};
+                                                  .stdout_fd = -1,
+                                                  .folder_fd = s->folder};
     TRY(postgres_program_start(&call, &s->program, why));
     while (!is_server_ready(s->folder)) {
-        if (*is_over) return GZ_BUSY;
+        if (*is_cancelled) return GZ_BUSY;
         if (!postgres_program_is_running(&s->program)) return report_server_failure(s, why);
         progress_note();
         (void)poll(NULL, 0, POLL_MS);
@@ -154,11 +155,11 @@ enum gz_err temporary_postgres_connect(const struct temporary_postgres *s, enum 
  * temporary server's options. */
 enum gz_err temporary_postgres_shut_down(struct temporary_postgres *s, struct buf *why)
 {
-    static const char *const ours[] = {SETTINGS_FILE, ACCESS_FILE, "postmaster.opts"};
+    static const char *const temporary_files[] = {SETTINGS_FILE, ACCESS_FILE, "postmaster.opts"};
     if (!postgres_program_signal_and_wait(&s->program, SIGINT))
         return report_server_failure(s, why);
-    for (size_t i = 0; i < COUNT_OF(ours); i++)
-        if (unlinkat(s->folder, ours[i], 0) != 0) return GZ_IO;
+    for (size_t i = 0; i < COUNT_OF(temporary_files); i++)
+        if (unlinkat(s->folder, temporary_files[i], 0) != 0) return GZ_IO;
     return rename_config_file(s->folder, ASIDE_FILE, ALTERED_FILE);
 }
 

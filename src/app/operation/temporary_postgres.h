@@ -2,9 +2,9 @@
  * It has no TCP port, only a socket inside that folder. It ignores the backup's own settings, which
  * would make it archive to, or wait for, the production machines. */
 #pragma once
-#include "app/operation/backup_cluster.h"
+#include "app/operation/backup_postgres_cluster.h"
 #include "app/operation/backup_reader.h"
-#include "app/operation/postgres_program.h"
+#include "app/operation/run_postgres_program.h"
 
 struct temporary_postgres {
     const struct backup_reader *backup;
@@ -16,13 +16,14 @@ struct temporary_postgres {
 void temporary_postgres_close(
     struct temporary_postgres *s); /* Stops the server at once. Use with DEFER. */
 
-/* Starts the server, and returns once it has replayed its pg_wal and begun a new timeline. Borrows
- * `backup`, which is unpacked in `unpacked`. Under root, the data folder is given to the user
- * postgres, since the server refuses to run as root. GZ_IO usually comes with a sentence in *why.
- * GZ_BUSY: *is_over became true. */
+/* Starts the server on `backup`, which is unpacked in `unpacked_folder` and stays borrowed. Returns
+ * once the WAL is replayed and a new timeline has begun. PostgreSQL refuses to run as root, so root
+ * first gives the data folder to the user postgres. GZ_IO usually comes with a message in *why.
+ * GZ_BUSY: *is_cancelled became true. */
 enum gz_err temporary_postgres_start(struct temporary_postgres  *s,
-                                     const struct backup_reader *backup, const char *unpacked,
-                                     const _Atomic bool *is_over, struct buf *why);
+                                     const struct backup_reader *backup,
+                                     const char *unpacked_folder, const _Atomic bool *is_cancelled,
+                                     struct buf *why);
 /* Connects to the temporary server, as the database role that made the backup. */
 enum gz_err temporary_postgres_connect(const struct temporary_postgres *s, enum db_access access,
                                        struct db **out, struct buf *why);

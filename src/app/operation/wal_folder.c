@@ -8,7 +8,7 @@
 
 enum { NAME_DIGITS = WAL_NAME_SIZE - 1, PART_DIGITS = 8 };
 
-/* --- names ------------------------------------------------------------------------------------ */
+/* --- parsing the file names of WAL segments --------------------------------------------------- */
 
 bool wal_name_is_partial(const char *segment)
 {
@@ -21,24 +21,25 @@ bool wal_name_is_segment(const char *name)
            (name[NAME_DIGITS] == 0 || wal_name_is_partial(name));
 }
 
-static uint64_t read_name_part(const char *segment, size_t part)
+static uint64_t parse_segment_name_part(const char *segment, size_t part_index)
 {
     char digits[PART_DIGITS + 1] = "";
-    memcpy(digits, segment + part * PART_DIGITS, PART_DIGITS);
+    memcpy(digits, segment + part_index * PART_DIGITS, PART_DIGITS);
     return strtoull(digits, NULL, 16);
 }
 
 uint64_t wal_name_timeline(const char *segment)
 {
-    return read_name_part(segment, 0);
+    return parse_segment_name_part(segment, 0);
 }
 
 uint64_t wal_name_start_position(const char *segment, uint64_t segment_size)
 {
-    return (read_name_part(segment, 1) << 32) + read_name_part(segment, 2) * segment_size;
+    return (parse_segment_name_part(segment, 1) << 32) +
+           parse_segment_name_part(segment, 2) * segment_size;
 }
 
-/* --- the folder ------------------------------------------------------------------------------- */
+/* --- listing and pruning the folder's WAL segments -------------------------------------------- */
 
 static int is_segment_entry(const struct dirent *e)
 {
@@ -73,8 +74,8 @@ const char *wal_folder_find_segment(const struct wal_folder *f, uint64_t positio
     return NULL;
 }
 
-bool wal_folder_covers(const struct wal_folder *f, uint64_t start, uint64_t end,
-                       uint64_t segment_size)
+bool wal_folder_covers_range(const struct wal_folder *f, uint64_t start, uint64_t end,
+                             uint64_t segment_size)
 {
     for (int i = 0; i < f->segments.n; i++)
         if (wal_name_start_position(f->segments.entries[i]->d_name, segment_size) == start)
@@ -82,7 +83,7 @@ bool wal_folder_covers(const struct wal_folder *f, uint64_t start, uint64_t end,
     return start >= end;
 }
 
-enum gz_err wal_folder_drop_before(const struct wal_folder *f, const char *segment)
+enum gz_err wal_folder_drop_older_segments(const struct wal_folder *f, const char *segment)
 {
     char path[PATH_MAX];
     for (int i = 0; i < f->segments.n - 1; i++) {

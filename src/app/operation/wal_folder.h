@@ -24,15 +24,16 @@ void        wal_folder_fini(struct wal_folder *f);
 /* Lists the segments in parent/name. A missing folder has none. May return GZ_IO. */
 enum gz_err wal_folder_init(struct wal_folder *f, const char *parent, const char *name);
 const char *wal_folder_newest_segment(
-    const struct wal_folder *f); /* NULL if the folder has no segment */
+    const struct wal_folder
+        *f); /* Returns the name of the newest WAL segment, or NULL if the folder has none. */
 /* Returns the segment that contains this position, from the latest timeline that has one, or
  * NULL. */
 const char *wal_folder_find_segment(const struct wal_folder *f, uint64_t position,
                                     uint64_t segment_size);
 /* Whether the segments cover the range from `start`, a segment boundary, up to but excluding
  * `end`. */
-bool        wal_folder_covers(const struct wal_folder *f, uint64_t start, uint64_t end,
-                              uint64_t segment_size);
-/* Removes the segments positioned before `segment`. Never removes the newest, from which the
- * receiver continues. */
-enum gz_err wal_folder_drop_before(const struct wal_folder *f, const char *segment);
+bool        wal_folder_covers_range(const struct wal_folder *f, uint64_t start, uint64_t end,
+                                    uint64_t segment_size);
+/* Removes the segments positioned before `segment`. It never removes the newest, from which
+ * pg_receivewal continues. */
+enum gz_err wal_folder_drop_older_segments(const struct wal_folder *f, const char *segment);

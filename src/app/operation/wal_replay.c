@@ -5,19 +5,19 @@
 #include <sys/stat.h>
 
 #include "app/operation/backup_archive.h"
-#include "app/operation/journal_postgres_wal.h"
+#include "app/operation/postgres_wal_archive_check.h"
 #include "host/file.h"
 
 enum { FILE_MODE = 0600, PIECE_SIZE = 64 * 1024 };
 enum { RECORD_MAX = 512 * 1024 }; /* A WAL record holds at most 32 table pages. */
 
-void wal_replay_fini(struct wal_replay *l)
+void wal_replay_fini(struct wal_replay_state *l)
 {
     wal_folder_fini(&l->received);
-    wal_folder_fini(&l->own);
+    wal_folder_fini(&l->from_backup);
 }
 
-/* --- reading ---------------------------------------------------------------------------------- */
+/* --- reading WAL files ------------------------------------------------------------------------ */
 
 static enum gz_err open_wal_file(const struct wal_folder *f, const char *name, int *fd,
                                  uint64_t *size)
@@ -32,8 +32,8 @@ static enum gz_err open_wal_file(const struct wal_folder *f, const char *name, i
 }
 
 /* Reads bytes from a WAL segment. GZ_MISSING: the segment does not exist or is too short. */
-static enum gz_err read_segment(const struct wal_folder *f, const char *name, uint64_t offset,
-                                void *out, size_t n)
+static enum gz_err read_wal_segment_bytes(const struct wal_folder *f, const char *name,
+                                          uint64_t offset, void *out, size_t n)
 {
     DEFER(file_close) int fd = -1;
     uint64_t              size = 0;
@@ -55,57 +55,57 @@ static enum gz_err trim_trailing_zeros(int fd, uint64_t *size)
     return GZ_OK;
 }
 
-/* Finds the end of the received WAL. The receiver extends a segment to its full size before writing
- * to it, so a shorter segment with data was truncated. */
-static enum gz_err find_end_of_received_wal(struct wal_replay *l, const char *newest)
+/* Finds the end of the received WAL. pg_receivewal extends a segment to its full size before
+ * writing to it, so a shorter segment with data was truncated. */
+static enum gz_err find_end_of_received_wal(struct wal_replay_state *l, const char *newest)
 {
     DEFER(file_close) int fd = -1;
     uint64_t              size = 0;
     TRY(open_wal_file(&l->received, newest, &fd, &size));
     uint64_t used = size;
     TRY(trim_trailing_zeros(fd, &used));
-    if (!wal_name_is_partial(newest)) used = l->head.segment_size;
-    l->is_cut = used > 0 && size != l->head.segment_size;
-    l->end = wal_name_start_position(newest, l->head.segment_size) + used;
+    if (!wal_name_is_partial(newest)) used = l->segment_header.segment_size;
+    l->is_truncated = used > 0 && size != l->segment_header.segment_size;
+    l->end = wal_name_start_position(newest, l->segment_header.segment_size) + used;
     return GZ_OK;
 }
 
-static bool is_of_same_cluster(const struct wal_replay *l)
+static bool is_wal_of_backup_cluster(const struct wal_replay_state *l)
 {
     for (int i = l->received.segments.n - 1; i >= 0; i--) {
         const char               *name = l->received.segments.entries[i]->d_name;
         struct wal_segment_header head;
-        if (read_segment(&l->received, name, 0, &head, sizeof head) == GZ_OK &&
-            head.cluster_id == l->head.cluster_id)
+        if (read_wal_segment_bytes(&l->received, name, 0, &head, sizeof head) == GZ_OK &&
+            head.cluster_id == l->segment_header.cluster_id)
             return true;
     }
     return false;
 }
 
-/* --- copying ---------------------------------------------------------------------------------- */
+/* --- copying the received WAL into the backup ------------------------------------------------- */
 
-/* Copies a received file into pg_wal. A file that the backup already has is complete, and is
- * kept. */
-static enum gz_err copy_wal_file(const struct wal_replay *l, const char *name)
+/* Copies a received WAL file into pg_wal. If the backup already has that file, it is complete and
+ * is not overwritten. */
+static enum gz_err copy_wal_file(const struct wal_replay_state *l, const char *name)
 {
     DEFER(file_close) int from = -1, to = -1;
     char                  plain[WAL_NAME_SIZE], path[PATH_MAX];
     uint8_t               piece[PIECE_SIZE];
     uint64_t              size = 0;
     (void)snprintf(plain, sizeof plain, "%.*s", WAL_NAME_SIZE - 1, name);
-    TRY(path_join(l->own.path, plain, path, sizeof path));
+    TRY(path_join(l->from_backup.path, plain, path, sizeof path));
     const enum gz_err e = file_open(path, O_WRONLY | O_CREAT | O_EXCL, FILE_MODE, &to);
     if (e != GZ_OK) return e == GZ_CONFLICT ? GZ_OK : e;
-    /* The receiver may have completed and renamed the segment meanwhile. */
+    /* pg_receivewal may have completed and renamed the segment since the folder was listed. */
     if (open_wal_file(&l->received, name, &from, &size) != GZ_OK)
         TRY(open_wal_file(&l->received, plain, &from, &size));
-    TRY(backup_free_space_check(to, size));
+    TRY(backup_check_free_space(to, size));
     for (uint64_t at = 0; at < size; at += PIECE_SIZE) {
         const size_t n = size - at < PIECE_SIZE ? (size_t)(size - at) : PIECE_SIZE;
         TRY(file_read_all(from, piece, n, at));
         TRY(file_write_all(to, piece, n, at));
     }
-    return wal_name_is_segment(name) ? file_truncate(to, l->head.segment_size) : GZ_OK;
+    return wal_name_is_segment(name) ? file_truncate(to, l->segment_header.segment_size) : GZ_OK;
 }
 
 /* A history file records where a promoted standby or a restored server left the previous
@@ -115,18 +115,21 @@ static int is_timeline_history_file(const struct dirent *e)
     return strcmp(e->d_name + strspn(e->d_name, "0123456789ABCDEF"), ".history") == 0;
 }
 
-enum gz_err wal_replay_prepare(const char *journal_folder, const char *data_folder,
-                               struct wal_replay *out)
+enum gz_err wal_replay_copy_received_wal(const char *received_wal_folder, const char *data_folder,
+                                         struct wal_replay_state *out)
 {
     DEFER(folder_list_fini) struct folder_list histories = {0};
-    TRY(wal_folder_init(&out->own, data_folder, "pg_wal"));
-    TRY(wal_folder_init(&out->received, journal_folder, JOURNAL_WAL_FOLDER));
-    const char *backed = wal_folder_newest_segment(&out->own),
+    TRY(wal_folder_init(&out->from_backup, data_folder, "pg_wal"));
+    TRY(wal_folder_init(&out->received, received_wal_folder, JOURNAL_WAL_FOLDER));
+    const char *backed = wal_folder_newest_segment(&out->from_backup),
                *newest = wal_folder_newest_segment(&out->received);
-    TRY(read_segment(&out->own, backed, 0, &out->head, sizeof out->head));
-    if (out->head.segment_size == 0 || out->head.page_size == 0) return GZ_IO;
-    if (newest == NULL || strcmp(newest, backed) < 0 || !is_of_same_cluster(out)) return GZ_OK;
-    /* Find the end of the WAL before copying, since the receiver keeps writing during a drill. */
+    TRY(read_wal_segment_bytes(&out->from_backup, backed, 0, &out->segment_header,
+                               sizeof out->segment_header));
+    if (out->segment_header.segment_size == 0 || out->segment_header.page_size == 0) return GZ_IO;
+    if (newest == NULL || strcmp(newest, backed) < 0 || !is_wal_of_backup_cluster(out))
+        return GZ_OK;
+    /* Find the end of the WAL before copying, since pg_receivewal keeps writing during a test
+     * restore. */
     TRY(find_end_of_received_wal(out, newest));
     for (int i = 0; i < out->received.segments.n; i++) {
         const char *name = out->received.segments.entries[i]->d_name;
@@ -137,7 +140,7 @@ enum gz_err wal_replay_prepare(const char *journal_folder, const char *data_fold
     return GZ_OK;
 }
 
-/* --- checking the replay ---------------------------------------------------------------------- */
+/* --- checking that PostgreSQL replayed all of the WAL ----------------------------------------- */
 
 static uint64_t skip_wal_page_header(const struct wal_segment_header *h, uint64_t position)
 {
@@ -145,16 +148,17 @@ static uint64_t skip_wal_page_header(const struct wal_segment_header *h, uint64_
     return position % h->page_size == 0 ? position + sizeof h->page_head : position;
 }
 
-/* Whether the record at `position` was merely cut off. A record begins with its length. The server
- * sends whole records or whole pages, so a torn record lacks its entire last page. If part of that
- * page is there, the record is damaged. */
-static bool is_record_torn(const struct wal_replay *l, uint64_t position)
+/* Returns whether the WAL record at `position` was only cut off, rather than damaged. The server
+ * sends whole records or whole pages, so a cut-off record lacks its entire last page. If part of
+ * that page is present, the record is damaged. */
+static bool is_wal_record_torn(const struct wal_replay_state *l, uint64_t position)
 {
-    const struct wal_segment_header *h = &l->head;
+    const struct wal_segment_header *h = &l->segment_header;
     uint32_t                         left = 0;
     position = skip_wal_page_header(h, position);
     const char *name = wal_folder_find_segment(&l->received, position, h->segment_size);
-    if (read_segment(&l->received, name, position % h->segment_size, &left, sizeof left) != GZ_OK ||
+    if (read_wal_segment_bytes(&l->received, name, position % h->segment_size, &left,
+                               sizeof left) != GZ_OK ||
         left > RECORD_MAX)
         return false;
     for (uint32_t room; left > (room = h->page_size - (uint32_t)(position % h->page_size));) {
@@ -164,20 +168,22 @@ static bool is_record_torn(const struct wal_replay *l, uint64_t position)
     return position >= l->end;
 }
 
-/* If a complete segment ends inside a record, the next segment is missing, which is a gap. */
-bool wal_replay_has_gap(const struct wal_replay *l, const struct pg_recovery_result *replayed)
+/* If the WAL ends inside a record at the end of a complete segment, the next segment is missing.
+ * That counts as a gap. */
+bool wal_replay_has_gap(const struct wal_replay_state *l, const struct pg_recovery_result *replayed)
 {
     const char *newest = wal_folder_newest_segment(&l->received);
-    if (l->end == 0 || l->is_cut || replayed->timeline != wal_name_timeline(newest) + 1)
+    if (l->end == 0 || l->is_truncated || replayed->timeline != wal_name_timeline(newest) + 1)
         return true;
-    if (replayed->end >= l->end) return false;
-    return !wal_name_is_partial(newest) || !is_record_torn(l, replayed->end);
+    if (replayed->wal_end_position >= l->end) return false;
+    return !wal_name_is_partial(newest) || !is_wal_record_torn(l, replayed->wal_end_position);
 }
 
-bool wal_replay_receiver_can_resume(const struct wal_replay         *l,
+bool wal_replay_receiver_can_resume(const struct wal_replay_state   *l,
                                     const struct pg_recovery_result *replayed)
 {
     const char *newest = wal_folder_newest_segment(&l->received);
     return !wal_replay_has_gap(l, replayed) && wal_name_is_partial(newest) &&
-           wal_name_start_position(newest, l->head.segment_size) < replayed->end;
+           wal_name_start_position(newest, l->segment_header.segment_size) <
+               replayed->wal_end_position;
 }

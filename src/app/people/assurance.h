@@ -1,7 +1,7 @@
 /* The security state of a signed-in user: whether the rules for real-name accounts (the setting
  * `people: named`) apply, the user's training, and the last one-time code. */
 #pragma once
-#include "app/named_account_mode.h"
+#include "app/real_name_accounts_mode.h"
 #include "base/date.h"
 #include "base/time.h"
 #include "store/db/db.h"
@@ -10,13 +10,17 @@ struct user_security_state {
     /* Whether the rules for real-name accounts apply, which require training and one-time codes.
      * False with the setting `people: open`, for customers and parties, and for accounts created
      * before the switch to `people: named`. */
-    bool        is_named;
-    struct date trained;          /* The last day on which the training is valid. Year 0: none. */
-    struct time code_at;          /* When this session last gave a valid one-time code. 0: never. */
-    bool        has_code;         /* This request carried a valid one-time code. */
-    int64_t     account, session; /* `session` is 0 if the request carried the password. */
+    bool        has_real_name_account;
+    /* The last day on which the user's mandatory training is valid. Year 0: no training is
+     * recorded. */
+    struct date trained_until;
+    struct time last_totp_at;   /* When this session last gave a valid one-time code. 0: never. */
+    bool        has_valid_totp; /* This request carried a valid one-time code. */
+    /* The IDs of the user's account and session. `session` is 0 if the request was authenticated by
+     * password. */
+    int64_t     account, session;
 };
-/* Checks and spends a one-time code in a transaction of its own, and updates *a and the session.
- * GZ_DENIED with *why: the code is wrong or used, or the account is locked. */
+/* Verifies a TOTP code and marks it as used, in its own transaction, and updates *a and the user's
+ * session. GZ_DENIED with *why: the code is wrong or was used before, or the account is locked. */
 enum gz_err user_security_use_totp_code(struct db *db, struct user_security_state *a,
                                         struct bytes code, struct time now, struct buf *why);

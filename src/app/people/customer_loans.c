@@ -2,10 +2,10 @@
 
 #include "app/record/lookup_hash.h"
 #include "store/evidence/joined_matter.h"
-#include "store/people/customer_ticket.h"
+#include "store/people/customer_sign_in_ticket.h"
 #include "store/people/loan_index.h"
 
-static bool has_id(const int64_t *ids, size_t n, int64_t id)
+static bool contains_loan_id(const int64_t *ids, size_t n, int64_t id)
 {
     for (size_t i = 0; i < n; i++)
         if (ids[i] == id) return true;
@@ -14,10 +14,10 @@ static bool has_id(const int64_t *ids, size_t n, int64_t id)
 
 static void add_loan_once(struct customer_loans *l, int64_t id)
 {
-    if (l->n < COUNT_OF(l->ids) && !has_id(l->ids, l->n, id)) l->ids[l->n++] = id;
+    if (l->n < COUNT_OF(l->ids) && !contains_loan_id(l->ids, l->n, id)) l->ids[l->n++] = id;
 }
 
-static enum gz_err add_own_loan(void *list, const struct person_loan *p)
+static enum gz_err add_customer_loan_to_list(void *list, const struct person_loan *p)
 {
     add_loan_once(list, p->matter_id);
     return GZ_OK;
@@ -29,10 +29,10 @@ enum gz_err customer_loans_list(struct db *db, const uint8_t person[PERSON_HASH_
     struct customer_sign_in_data visit;
     struct customer_loans        found = {0};
     out->n = 0;
-    TRY(person_loan_list(db, person, add_own_loan, out));
+    TRY(person_list_loan_roles(db, person, add_customer_loan_to_list, out));
     TRY(customer_last_sign_in_get(db, person, &visit));
     for (size_t i = 0; i < visit.firms_n; i++)
-        TRY(loan_index_find(db, visit.firms[i], found.ids, COUNT_OF(found.ids), &found.n));
+        TRY(loan_index_find(db, visit.firm_hashes[i], found.ids, COUNT_OF(found.ids), &found.n));
     for (size_t i = 0; i < found.n; i++) {
         TRY(joined_matter_loan(db, found.ids[i], &found.ids[i]));
         add_loan_once(out, found.ids[i]);
@@ -48,19 +48,22 @@ enum gz_err customer_check_loan_access(struct db *db, const uint8_t person[PERSO
     if (e != GZ_MISSING) return e;
     TRY(customer_loans_list(db, person, &all));
     TRY(joined_matter_loan(db, matter_id, &matter_id));
-    return has_id(all.ids, all.n, matter_id) ? GZ_OK : GZ_MISSING;
+    return contains_loan_id(all.ids, all.n, matter_id) ? GZ_OK : GZ_MISSING;
 }
 
-enum gz_err customer_find_party(const struct bank *bank, struct db *db, const struct loan_facts *f,
-                                const uint8_t person[PERSON_HASH_SIZE], struct loan_person *out)
+enum gz_err customer_find_role_in_loan(const struct bank *bank, struct db *db,
+                                       const struct loan_facts    *f,
+                                       const uint8_t               person[PERSON_HASH_SIZE],
+                                       struct person_role_in_loan *out)
 {
     struct customer_sign_in_data visit;
-    if (loan_person_find(bank, f, person, out)) return GZ_OK;
+    if (loan_find_person_by_id_hash(bank, f, person, out)) return GZ_OK;
     TRY(customer_last_sign_in_get(db, person, &visit));
     for (size_t i = 0; i < f->rows.records_n; i++) {
-        if (!loan_firm_of(f, &f->rows.records[i], out)) continue;
-        const int64_t firm = lookup_hash_sought(bank, loan_fact(f, out->party, "credit_code"));
-        if (has_id(visit.firms, visit.firms_n, firm)) return GZ_OK;
+        if (!loan_firm_from_party_record(f, &f->rows.records[i], out)) continue;
+        const int64_t firm =
+            lookup_hash_sought(bank, loan_field_value(f, out->party, "credit_code"));
+        if (contains_loan_id(visit.firm_hashes, visit.firms_n, firm)) return GZ_OK;
     }
     return GZ_MISSING;
 }

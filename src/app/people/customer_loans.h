@@ -1,19 +1,22 @@
 /* The loans that a customer sees in the phone UI: the customer's own, and those of the firms that
  * the customer represents, according to the bank's app at the latest sign-in. */
 #pragma once
-#include "app/loan/loan_people.h"
+#include "app/loan/loan_party_roles.h"
 
 struct customer_loans {
     size_t  n;
     int64_t ids[PERSON_LOANS_MAX];
 };
-/* customer_loans_list and customer_check_loan_access only consult the database's index of persons.
- * customer_find_party makes the final decision from the loan's records. */
+/* customer_loans_list and customer_check_loan_access rely only on the database's index from persons
+ * to loans. Use customer_find_role_in_loan to confirm from the loan's records that the customer is
+ * a party. */
 enum gz_err customer_loans_list(struct db *db, const uint8_t person[PERSON_HASH_SIZE],
                                 struct customer_loans *out);
 enum gz_err customer_check_loan_access(struct db *db, const uint8_t person[PERSON_HASH_SIZE],
                                        int64_t matter_id);
 /* Finds the customer's role in the loan. GZ_MISSING: neither the customer nor one of the customer's
  * firms is a party. */
-enum gz_err customer_find_party(const struct bank *bank, struct db *db, const struct loan_facts *f,
-                                const uint8_t person[PERSON_HASH_SIZE], struct loan_person *out);
+enum gz_err customer_find_role_in_loan(const struct bank *bank, struct db *db,
+                                       const struct loan_facts    *f,
+                                       const uint8_t               person[PERSON_HASH_SIZE],
+                                       struct person_role_in_loan *out);

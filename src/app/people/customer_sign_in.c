@@ -16,16 +16,16 @@ enum gz_err customer_sign_in_ticket_issue(const struct bank *bank, const json_t 
     const json_t *firms = json_object_get(request, "firms");
     struct time   checked;
     TRY(time_decode(json_member_bytes(request, "checked_at"), &checked));
-    struct customer_sign_in_data visit = {.checked_s = checked.s,
+    struct customer_sign_in_data visit = {.identity_verified_s = checked.s,
                                           .firms_n = json_array_size(firms)};
-    lookup_hash_person(bank, json_member_bytes(request, "number"), visit.person);
+    lookup_hash_person(bank, json_member_bytes(request, "number"), visit.person_hash);
     for (size_t i = 0; i < visit.firms_n; i++)
-        visit.firms[i] =
+        visit.firm_hashes[i] =
             lookup_hash_sought(bank, bytes_str(json_string_value(json_array_get(firms, i))));
-    ticket_generate(ticket);
+    sign_in_ticket_generate(ticket);
     DB_SESSION(db, bank->pool);
     DB_BEGIN(db);
-    TRY(customer_ticket_add(db, ticket_digest(bytes_str(ticket)), &visit, time_to_ms(now),
+    TRY(customer_ticket_add(db, sign_in_ticket_hash(bytes_str(ticket)), &visit, time_to_ms(now),
                             time_to_ms(time_add_s(now, TICKET_AGE_S_MAX))));
     return db_commit(db);
 }
@@ -46,18 +46,18 @@ static enum gz_err find_or_add_customer(struct db *db, const uint8_t person[PERS
 }
 
 /* Redeems the sign-in ticket. GZ_MISSING: another request has just used the ticket. */
-static enum gz_err use_ticket(struct db *db, struct hash digest, struct time now,
-                              struct account *who, struct buf *why)
+static enum gz_err redeem_sign_in_ticket(struct db *db, struct hash digest, struct time now,
+                                         struct account *who, struct buf *why)
 {
     struct customer_sign_in_data visit;
     DB_BEGIN(db);
     TRY(customer_ticket_redeem(db, digest, time_to_ms(now), &visit));
     TRY(customer_last_sign_in_put(db, &visit));
-    const enum gz_err e = find_or_add_customer(db, visit.person, who);
+    const enum gz_err e = find_or_add_customer(db, visit.person_hash, who);
     if (e == GZ_MISSING)
         return refuse(why, GZ_DENIED, "没有查到您的贷款。如有疑问，请联系贷款的支行。");
     TRY(e);
-    if (who->is_disabled || !account_may(who, ACT_PHONE_READ))
+    if (who->is_disabled || !account_role_allows(who, ACT_PHONE_READ))
         return refuse(why, GZ_DENIED, "您的账号已停用，请联系贷款的支行。");
     return db_commit(db);
 }
@@ -66,11 +66,11 @@ static enum gz_err use_ticket(struct db *db, struct hash digest, struct time now
 enum gz_err customer_sign_in(const struct bank *bank, struct bytes ticket, struct time now,
                              struct account *who, struct buf *why)
 {
-    const struct hash            digest = ticket_digest(ticket);
+    const struct hash            digest = sign_in_ticket_hash(ticket);
     struct customer_sign_in_data visit;
     DB_SESSION(db, bank->pool);
     enum gz_err e = customer_ticket_get(db, digest, time_to_ms(now), &visit);
-    if (e == GZ_OK) e = use_ticket(db, digest, now, who, why);
+    if (e == GZ_OK) e = redeem_sign_in_ticket(db, digest, now, who, why);
     return e == GZ_MISSING ? refuse(why, GZ_DENIED, "这个链接已经用过，或者已经过期。") : e;
 }
 
@@ -80,7 +80,7 @@ enum gz_err customer_require_recent_id_check(struct db *db, const uint8_t person
     struct customer_sign_in_data visit;
     if (!people_are_named()) return GZ_OK;
     TRY(customer_last_sign_in_get(db, person, &visit));
-    if (now.s - visit.checked_s <= FRESH_CHECK_S) return GZ_OK;
+    if (now.s - visit.identity_verified_s <= FRESH_CHECK_S) return GZ_OK;
     return refuse(why, GZ_DENIED,
                   "需要再确认一次是您本人。请从手机银行重新进入（或者重新登录），"
                   "然后马上再办一次。");

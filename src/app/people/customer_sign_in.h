@@ -3,10 +3,10 @@
 #pragma once
 #include "app/bank.h"
 #include "app/sign_in_ticket_request.h"
-#include "store/people/account.h"
-#include "store/people/customer_ticket.h"
+#include "store/people/user_account.h"
+#include "store/people/customer_sign_in_ticket.h"
 
-/* Issues a sign-in ticket for a request that ticket_request_validation_error has found valid. The
+/* Issues a sign-in ticket for a request that sign_in_ticket_validate_request has found valid. The
  * result does not reveal whether the person has a loan. */
 enum gz_err customer_sign_in_ticket_issue(const struct bank *bank, const json_t *request,
                                           struct time now, char ticket[TICKET_TEXT_SIZE]);

@@ -5,50 +5,55 @@
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
-#include "host/json_value.h"
-#include "store/people/sub_branch_registry.h"
+#include "host/json_type_conversions.h"
+#include "store/people/closed_sub_branch_registry.h"
 #include "store/people/loan_branch.h"
-#include "store/people/staff.h"
+#include "store/people/staff_account_lifecycle.h"
 
-static enum gz_err add_name(json_t *set, struct bytes name)
+static enum gz_err add_branch_name_to_set(json_t *set, struct bytes name)
 {
     if (name.n == 0 || name.n > PERMIT_UNIT_MAX || !text_is_utf8(name)) return GZ_OK;
     return json_object_setn_new(set, (const char *)name.p, name.n, json_true()) == 0 ? GZ_OK
                                                                                      : GZ_MEMORY;
 }
 
-enum gz_err known_branches_init(struct known_branches *u, struct bytes house)
+enum gz_err known_branches_init(struct known_branches *u, struct bytes branch_name)
 {
     *u = (struct known_branches){json_object(), json_object(), json_object(), json_array()};
-    return add_name(u->recorded, house);
+    return add_branch_name_to_set(u->from_contracts, branch_name);
 }
 
 void known_branches_fini(struct known_branches *u)
 {
-    json_decref(u->recorded);
-    json_decref(u->lenders);
-    json_decref(u->staffed);
-    json_decref(u->options);
+    json_decref(u->from_contracts);
+    json_decref(u->lender_names);
+    json_decref(u->from_accounts);
+    json_decref(u->form_options);
 }
 
-static enum gz_err add_recorded(void *units, struct bytes lender, struct bytes sub_branch)
+static enum gz_err add_branches_of_contract(void *units, struct bytes lender,
+                                            struct bytes sub_branch)
 {
     const struct known_branches *u = units;
-    TRY(add_name(u->lenders, lender));
-    return add_name(u->recorded, unit_successor(&sub_branch_registry()->closed, sub_branch));
+    TRY(add_branch_name_to_set(u->lender_names, lender));
+    return add_branch_name_to_set(
+        u->from_contracts,
+        sub_branch_successor(&closed_sub_branch_registry_get()->closed, sub_branch));
 }
 
-static void list_branch_options(const struct known_branches *u)
+static void build_branch_form_options(const struct known_branches *u)
 {
-    json_t *const sets[] = {u->recorded, u->staffed};
-    json_t       *options = u->options, *value;
+    json_t *const sets[] = {u->from_contracts, u->from_accounts};
+    json_t       *options = u->form_options, *value;
     const char   *name;
     for (size_t i = 0; i < COUNT_OF(sets); i++)
         json_object_foreach(sets[i], name, value) {
             const struct bytes unit = bytes_str(name);
             size_t             at = 0;
-            if (i > 0 && json_object_get(u->recorded, name) != NULL) continue;
-            if (!bytes_eq(unit_successor(&sub_branch_registry()->closed, unit), unit)) continue;
+            if (i > 0 && json_object_get(u->from_contracts, name) != NULL) continue;
+            if (!bytes_eq(sub_branch_successor(&closed_sub_branch_registry_get()->closed, unit),
+                          unit))
+                continue;
             while (at < json_array_size(options) &&
                    strcmp(json_string_value(json_array_get(options, at)), name) < 0)
                 at++;
@@ -59,46 +64,46 @@ static void list_branch_options(const struct known_branches *u)
 enum gz_err known_branches_read(struct known_branches *u, struct db *db, const json_t *settings)
 {
     DEFER(wiped_buf_fini) struct buf list = {0};
-    TRY(loan_branches_each(db, add_recorded, u));
+    TRY(loan_branches_visit_distinct(db, add_branches_of_contract, u));
     JSON_EACH(row, json_object_get(settings, "branches"))
-        TRY(add_recorded(u, json_member_bytes(row, "lender"),
-                         json_member_bytes(row, "sub_branch")));
-    TRY(staff_list(db, &list));
-    const struct staff *all = (const void *)list.p;
+        TRY(add_branches_of_contract(u, json_member_bytes(row, "lender"),
+                                     json_member_bytes(row, "sub_branch")));
+    TRY(staff_account_list(db, &list));
+    const struct staff_member *all = (const void *)list.p;
     for (size_t i = 0; i < list.n / sizeof *all; i++) {
-        const struct account_lifecycle *a = &all[i].life;
+        const struct staff_account_status *a = &all[i].lifecycle;
         if (a->state == ACCOUNT_NONE ? !all[i].account.is_disabled : a->state != ACCOUNT_LEFT)
-            TRY(add_name(u->staffed, bytes_str(a->post.unit)));
+            TRY(add_branch_name_to_set(u->from_accounts, bytes_str(a->post.unit)));
     }
-    list_branch_options(u);
+    build_branch_form_options(u);
     return GZ_OK;
 }
 
-bool known_branches_is_recorded(const struct known_branches *u, struct bytes unit)
+bool known_branches_is_confirmed_name(const struct known_branches *u, struct bytes branch_name)
 {
     const char *lender;
     json_t     *value;
-    json_object_foreach(u->lenders, lender, value)
-        if (bytes_ends(bytes_str(lender), unit)) return true;
-    return json_object_getn(u->recorded, (const char *)unit.p, unit.n) != NULL;
+    json_object_foreach(u->lender_names, lender, value)
+        if (bytes_ends(bytes_str(lender), branch_name)) return true;
+    return json_object_getn(u->from_contracts, (const char *)branch_name.p, branch_name.n) != NULL;
 }
 
-/* --- similar names ---------------------------------------------------------------------------- */
+/* --- finding the known branch name nearest to a typed one ------------------------------------- */
 
 struct branch_name_code_points {
     size_t   n;
-    uint32_t of[PERMIT_UNIT_MAX];
+    uint32_t code_points[PERMIT_UNIT_MAX];
 };
 
 static struct branch_name_code_points code_points_of_name(struct bytes name)
 {
     struct branch_name_code_points runes = {0};
-    for (size_t at = 0; at < name.n && runes.n < COUNT_OF(runes.of);)
-        runes.of[runes.n++] = text_next_rune(name, &at);
+    for (size_t at = 0; at < name.n && runes.n < COUNT_OF(runes.code_points);)
+        runes.code_points[runes.n++] = text_next_rune(name, &at);
     return runes;
 }
 
-static size_t least_of(size_t a, size_t b)
+static size_t min_size(size_t a, size_t b)
 {
     return a < b ? a : b;
 }
@@ -112,9 +117,9 @@ static size_t edit_distance(const struct branch_name_code_points *a,
     for (size_t i = 0; i < a->n; i++) {
         size_t diagonal = row[0]++;
         for (size_t k = 0; k < b->n; k++) {
-            const size_t replaced = diagonal + (a->of[i] != b->of[k]);
+            const size_t replaced = diagonal + (a->code_points[i] != b->code_points[k]);
             diagonal = row[k + 1];
-            row[k + 1] = least_of(replaced, least_of(row[k], row[k + 1]) + 1);
+            row[k + 1] = min_size(replaced, min_size(row[k], row[k + 1]) + 1);
         }
     }
     return row[b->n];
@@ -141,7 +146,7 @@ struct nearest_branch_name known_branches_find_nearest(const struct known_branch
     const char *name, *nearest = NULL;
     json_t     *value;
     size_t      best = SIZE_MAX;
-    json_object_foreach(u->recorded, name, value) {
+    json_object_foreach(u->from_contracts, name, value) {
         const size_t rank = rank_name_similarity(unit, bytes_str(name));
         if (rank >= best) continue;
         best = rank;
@@ -153,7 +158,7 @@ struct nearest_branch_name known_branches_find_nearest(const struct known_branch
 enum gz_err known_branches_warn_if_unknown(const struct known_branches *u, struct bytes unit,
                                            struct buf *out)
 {
-    if (known_branches_is_recorded(u, unit)) return GZ_OK;
+    if (known_branches_is_confirmed_name(u, unit)) return GZ_OK;
     const char *nearest = known_branches_find_nearest(u, unit).name;
     TRY(buf_addf(out, "“%.*s”未见于借款合同或诉讼设置", (int)unit.n, (const char *)unit.p));
     if (nearest != NULL) TRY(buf_add_all(out, "（最接近的是“", nearest, "”）"));

@@ -1,39 +1,44 @@
-/* The units to which a bank's staff can belong. A person works on the loans whose contract names
- * his unit exactly, so a misspelt unit gives an account that signs in and sees nothing. */
+/* The branches and sub-branches to which a bank's staff can belong. Staff see only the loans whose
+ * contract names their unit exactly, so an account with a misspelt unit would see no loans. */
 #pragma once
 #include <jansson.h>
 
 #include "store/db/db.h"
 
-/* The known branches and sub-branches. `recorded`, `lenders` and `staffed` are JSON objects that
+/* The known branches and sub-branches. All members except `form_options` are JSON objects that
  * serve as sets of names. */
 struct known_branches {
-    json_t *recorded; /* the branch, and the open sub-branches that contracts or settings name */
-    /* The branches' full names; any suffix of such a name stands for the whole branch. */
-    json_t *lenders;
+    /* The bank's own branch, and the open sub-branches named in contracts or settings. */
+    json_t *from_contracts;
+    /* The full names of the branches that appear as lenders in contracts. A name that is a suffix
+     * of one of them is taken to mean that branch. */
+    json_t *lender_names;
     /* The units (branches and sub-branches) of existing accounts, which may be new or misspelt. */
-    json_t *staffed;
-    /* A sorted array of the open units that contracts, settings or staff accounts name. */
-    json_t *options;
+    json_t *from_accounts;
+    /* A sorted array of the open branches and sub-branches that contracts, settings or staff
+     * accounts mention. */
+    json_t *form_options;
 };
-/* Starts a list that knows only the branch itself. */
-enum gz_err known_branches_init(struct known_branches *u, struct bytes house);
+/* Initialises the set of known branch names so that it holds only branch_name, the branch that runs
+ * this system. */
+enum gz_err known_branches_init(struct known_branches *u, struct bytes branch_name);
 /* Releases what the argument owns. Use with DEFER. */
 void        known_branches_fini(struct known_branches *u);
-/* Adds the units (branches and sub-branches) that are named in contracts, in staff accounts and in
- * `settings`. These are the settings for suits, and may be NULL. */
+/* Adds the branches and sub-branches that are named in contracts, in staff accounts and in the
+ * settings for suits (`settings`, which may be NULL). */
 enum gz_err known_branches_read(struct known_branches *u, struct db *db, const json_t *settings);
 
-bool known_branches_is_recorded(const struct known_branches *u, struct bytes unit);
+bool known_branches_is_confirmed_name(const struct known_branches *u, struct bytes branch_name);
 
 struct nearest_branch_name {
-    /* The known unit whose name is closest to the typed name. NULL: none is similar. */
+    /* The name of the known branch or sub-branch that is closest to the typed name. NULL: none is
+     * similar. */
     const char *name;
     /* The typed and the known name differ in one character, or one contains the other. */
     bool        is_misspelt;
 };
 struct nearest_branch_name known_branches_find_nearest(const struct known_branches *u,
                                                        struct bytes                 unit);
-/* Appends a warning if `unit` is not a branch or sub-branch that contracts or settings name. */
+/* Appends a warning if no loan contract or setting mentions the branch or sub-branch `unit`. */
 enum gz_err known_branches_warn_if_unknown(const struct known_branches *u, struct bytes unit,
                                            struct buf *out);

@@ -1,9 +1,10 @@
-/* These functions run the test vectors for permissions (`allow`) and for hiding small groups in
- * statistics (`groups`) of `guzheng calc people`. GZ_MALFORMED: a JSON field is invalid. */
+/* Runs two types of test vector for `guzheng calc people`: `allow` tests the permission rules, and
+ * `groups` tests the hiding of small groups in statistics. GZ_MALFORMED: a JSON field is
+ * invalid. */
 #pragma once
 #include <jansson.h>
 
 #include "base/err.h"
 
-enum gz_err permission_test_vector_run(const json_t *line, json_t **out);
-enum gz_err small_groups_test_vector_run(const json_t *line, json_t **out);
+enum gz_err permission_test_vector_run(const json_t *test_vector, json_t **out);
+enum gz_err small_group_suppression_test_run(const json_t *test_vector, json_t **out);

@@ -6,15 +6,14 @@
 #include "document/qr.h"
 #include "host/totp.h"
 #include "store/db/db_pool.h"
-#include "store/people/staff.h"
+#include "store/people/staff_account_lifecycle.h"
 #include "vault/vault.h"
 
 /* Sets the sign-in mode. Call it once per process or command, before any listener starts.
- * are_named: real-name accounts are required (the setting `people: named`). The vault is
- * borrowed. */
-void        sign_in_mode_configure(bool are_named, const struct vault *identity);
-/* Sets the borrowed database pool through which people_refresh notices a switch to real-name
- * accounts (`people: named`) while the process runs. */
+ * requires_real_names reflects the setting `people: named`. The vault is borrowed. */
+void        sign_in_mode_configure(bool requires_real_names, const struct vault *totp_vault);
+/* Sets the database pool from which people_refresh reads whether real-name accounts (`people:
+ * named`) have become required. The pool is not copied. */
 void        sign_in_mode_set_database(struct db_pool *pool);
 /* Reloads the sign-in mode from the database, unless real-name accounts (`people: named`) are
  * already required. Every entry point calls this before it admits a user. If the database cannot be
@@ -24,7 +23,7 @@ void        people_refresh(void);
 bool        sign_in_mode_uses_totp(void);
 /* Permanently records that real-name accounts (`people: named`) are now required, in its own
  * transaction. */
-enum gz_err sign_in_mode_require_real_names(struct db *db, struct time now);
+enum gz_err require_real_name_accounts(struct db *db, struct time now);
 
 /* The parts of the issuer name that authenticator apps show. It identifies the installation,
  * because some apps overwrite an entry with the same name. */
@@ -33,32 +32,33 @@ struct totp_issuer {
     bool        is_court, is_for_tests;
 };
 /* Sets the issuer name that authenticator apps show. Call it before the first person enrols. */
-void second_factor_set_issuer_name(const struct totp_issuer *here);
+void totp_set_issuer_name(const struct totp_issuer *issuer);
 
 struct totp_enrolment {
     char      secret[TOTP_TEXT_SIZE];
     struct qr qr; /* The QR code of the otpauth:// URI. */
     /* The LDAP directory checks this person's password, so the person chooses none.
-     * staff_open_invitation sets this flag. */
+     * staff_start_totp_enrolment sets this flag. */
     bool      uses_directory;
 };
-/* second_factor_enrol gives the person a new secret, and second_factor_check verifies a typed code.
- * Both change *s, which the caller must store. */
-enum gz_err       second_factor_enrol(struct staff *s, struct totp_enrolment *out);
-enum totp_verdict second_factor_check(struct staff *s, struct bytes typed, struct time now);
+/* staff_enrol_totp_secret gives the person a new secret, and staff_verify_totp_code verifies a
+ * typed code. Both change *s, which the caller must store. */
+enum gz_err       staff_enrol_totp_secret(struct staff_member *s, struct totp_enrolment *out);
+enum totp_verdict staff_verify_totp_code(struct staff_member *s, struct bytes typed_code,
+                                         struct time now);
 
-bool        staff_is_locked(const struct staff *s, struct time now);
-/* Returns whether this person signs in with a one-time code, under either value of the setting
- * `people`. */
-bool        staff_has_second_factor(const struct staff *s);
+bool        staff_is_locked(const struct staff_member *s, struct time now);
+/* Returns whether this person signs in with a one-time code, whether or not real-name accounts are
+ * required. */
+bool        staff_has_second_factor(const struct staff_member *s);
 /* Returns whether the rules for real-name accounts (`people: named`) apply to this person, whose
  * actions then also require one-time codes and training. */
-bool        staff_has_real_name_account(const struct staff *s);
+bool        staff_has_real_name_account(const struct staff_member *s);
 /* Counts a successful or failed sign-in attempt and stores *s, in the caller's transaction. Does
  * nothing for an account that is locked or not in use. */
-enum gz_err staff_count_sign_in_attempt(struct db *db, struct staff *s, bool is_right,
+enum gz_err staff_count_sign_in_attempt(struct db *db, struct staff_member *s, bool is_successful,
                                         struct time now);
-/* Reads a user's security state, such as the training, into *out. The members that come from the
- * session are not filled. */
+/* Reads a user's security state, such as the expiry of the required training, into *out. The
+ * members that come from the session are not filled. */
 enum gz_err user_security_state_read(struct db *db, const struct account *who,
                                      struct user_security_state *out);

@@ -11,8 +11,9 @@ static unsigned count_recent_failures(const struct failing_network *row, int64_t
 static struct failing_network *find_or_evict_network_slot(struct sign_in_failures *f,
                                                           uint64_t network, int64_t since_s)
 {
-    struct failing_network *least = f->of;
-    for (struct failing_network *row = f->of; row < f->of + FAILING_NETWORKS_MAX; row++) {
+    struct failing_network *least = f->networks;
+    for (struct failing_network *row = f->networks; row < f->networks + FAILING_NETWORKS_MAX;
+         row++) {
         if (row->network == network) return row;
         if (count_recent_failures(row, since_s) < count_recent_failures(least, since_s))
             least = row;
@@ -39,7 +40,8 @@ void sign_in_failures_add(struct sign_in_failures *f, struct failure_limit limit
 
 int64_t sign_in_failures_wait_s(const struct sign_in_failures *f, uint64_t network, int64_t now_s)
 {
-    for (const struct failing_network *row = f->of; row < f->of + FAILING_NETWORKS_MAX; row++)
+    for (const struct failing_network *row = f->networks; row < f->networks + FAILING_NETWORKS_MAX;
+         row++)
         if (row->network == network && now_s < row->waits_until_s)
             return row->waits_until_s - now_s;
     return 0;

@@ -1,6 +1,6 @@
-/* The recent failed sign-ins of each client network (host/client_network.h). The table has a fixed
- * size and is kept in memory, so an attacker can neither grow it nor cause database writes. The
- * caller does the locking. Initialise it with zeros. */
+/* The recent failed sign-ins of each client network (host/client_ip_network.h). The table has a
+ * fixed size and is kept in memory, so an attacker can neither grow it nor cause database writes.
+ * The caller does the locking. Initialise it with zeros. */
 #pragma once
 #include <stdint.h>
 
@@ -8,7 +8,8 @@ enum { FAILING_NETWORKS_MAX = 2048, NETWORK_FAILURES_MAX = 60 };
 
 /* A network that fails `failures` times within window_s seconds is blocked for window_s seconds. */
 struct failure_limit {
-    unsigned failures; /* at most NETWORK_FAILURES_MAX */
+    /* The number of failed sign-ins that blocks a network; at most NETWORK_FAILURES_MAX. */
+    unsigned failures;
     int64_t  window_s;
 };
 struct failing_network {
@@ -19,7 +20,7 @@ struct failing_network {
     int64_t  at_s[NETWORK_FAILURES_MAX];
 };
 struct sign_in_failures {
-    struct failing_network of[FAILING_NETWORKS_MAX];
+    struct failing_network networks[FAILING_NETWORKS_MAX];
 };
 
 /* Counts one failed sign-in. Network 0 is never counted, because all clients share it when no

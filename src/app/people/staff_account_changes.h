@@ -2,45 +2,46 @@
  * staff_change_load_accounts until its last event, so the events are stored together or not at all.
  */
 #pragma once
-#include "store/people/staff.h"
+#include "store/people/staff_account_lifecycle.h"
 
 enum { ACTIVATION_CODE_SIZE = 20, FORMER_ACCOUNT_DAYS = 30 };
 
 /* A newly issued invitation. Its activation code exists in clear only here, and is shown once. */
-struct invitation {
+struct staff_invitation {
     struct account account;
     char           code[ACTIVATION_CODE_SIZE];
     int64_t        last_day;
 };
 struct staff_change_context {
-    /* The caller sets db, now, by and reason. To create, invite or transfer an account, the caller
-     * also sets house.name, the top-level unit's name. */
-    struct db            *db;
-    struct time           now;
-    const struct account *by; /* The acting user. NULL: the system. */
+    /* The caller sets db, now, actor and reason. To create, invite or transfer an account, the
+     * caller also sets roster.name, the name of the top-level branch or court. */
+    struct db                  *db;
+    struct time                 now;
+    const struct account       *actor; /* The acting user. NULL: the system. */
     /* The reason for the change, which is stored in the account's history. */
-    struct bytes          reason;
-    struct account_roster house;
+    struct bytes                reason;
+    struct staff_account_roster roster;
 
-    struct buf lives;
-    struct buf invitations; /* Output: a struct invitation for each one issued. */
+    struct buf roster_storage;
+    /* Output: an array of struct staff_invitation, one for each invitation that was issued. */
+    struct buf invitations;
 };
 /* Loads all accounts, as staff_apply_account_event needs for every event except ACCOUNT_ACCEPT,
- * ACCOUNT_WRONG and ACCOUNT_RIGHT. */
+ * ACCOUNT_SIGN_IN_FAILED and ACCOUNT_SIGNED_IN. */
 enum gz_err staff_change_load_accounts(struct staff_change_context *o);
 void        staff_change_context_fini(struct staff_change_context *o);
-/* Applies the event to the staff account *s on behalf of o->by, and stores the account. GZ_CONFLICT
- * with *why: the event is refused. */
-enum gz_err staff_apply_account_event(struct staff_change_context *o, struct staff *s,
+/* Applies the event to the staff account *s on behalf of o->actor, and stores the account.
+ * GZ_CONFLICT with *why: the event is refused. */
+enum gz_err staff_apply_account_event(struct staff_change_context *o, struct staff_member *s,
                                       struct account_event e, struct buf *why);
 /* Prepares *out for a first administrator or an invited person. *out is a new account, or the
  * person's account from before the switch to real-name accounts. GZ_CONFLICT with *why: the login
  * name belongs to someone else. */
 enum gz_err staff_claim_login_name(struct db *db, const char *name, const char *person,
-                                   struct staff *out, struct buf *why);
-/* Returns false for an account that has never had a password or the placeholder for an LDAP
- * password, and so has never been usable. */
-bool        staff_has_password(const struct staff *s);
+                                   struct staff_member *out, struct buf *why);
+/* Returns whether the account has a password hash or the placeholder for an LDAP password. An
+ * account with neither has never been usable. */
+bool        staff_has_password(const struct staff_member *s);
 /* Hashes a typed activation code, ignoring case, spaces and hyphens. */
 struct hash activation_code_hash(struct bytes typed);
 

@@ -2,9 +2,9 @@
 
 #include <stdio.h>
 
-#include "app/people/sign_in_lock.h"
+#include "app/people/sign_in_lock_handling.h"
 #include "base/refusal.h"
-#include "compliance/account_step.h"
+#include "compliance/staff_account_state_machine.h"
 #include "host/alarm.h"
 #include "host/cond.h"
 #include "host/host.h"
@@ -39,7 +39,7 @@ void staff_ldap_configure(const struct staff_ldap_config *d)
     is_used = true;
 }
 
-/* --- whose passwords it checks ---------------------------------------------------------------- */
+/* --- which accounts have their passwords checked by LDAP -------------------------------------- */
 
 bool staff_ldap_is_used(void)
 {
@@ -62,7 +62,7 @@ bool staff_ldap_checks_password_of(const struct account *a)
     return staff_ldap_covers_role(a) || (is_used && staff_lacks_local_password(a));
 }
 
-/* --- the servers' state ----------------------------------------------------------------------- */
+/* --- monitoring which LDAP servers work ------------------------------------------------------- */
 
 /* Counts the LDAP servers that work. The caller holds state_lock. */
 static size_t count_working_servers(void)
@@ -72,26 +72,28 @@ static size_t count_working_servers(void)
     return n;
 }
 
-static void set_server_health(size_t i, const char *cause)
+static void set_server_health(size_t server_index, const char *failure_cause)
 {
-    const struct ldap_server *server = &directory.servers[i];
+    const struct ldap_server *server = &directory.servers[server_index];
     char                      name[sizeof server->host + sizeof server->port];
     (void)snprintf(name, sizeof name, "%s:%s", server->host, server->port);
     TURN_TAKE(state_lock);
-    if (cause != NULL && cause != causes[i])
-        log_line(LOG_WARNING, "directory", "a server fails server=%s: %s", name, cause);
-    causes[i] = cause;
-    alarm_set_if(ALARM_DIRECTORY_SERVER_FAILS, name, cause != NULL && directory.servers_n > 1);
+    if (failure_cause != NULL && failure_cause != causes[server_index])
+        log_line(LOG_WARNING, "directory", "a server fails server=%s: %s", name, failure_cause);
+    causes[server_index] = failure_cause;
+    alarm_set_if(ALARM_DIRECTORY_SERVER_FAILS, name,
+                 failure_cause != NULL && directory.servers_n > 1);
     alarm_set_if(ALARM_DIRECTORY_AWAY, "", count_working_servers() == 0);
 }
 
-static int64_t probe_servers(void *ctx)
+static int64_t probe_ldap_servers(void *ctx)
 {
     bool all_work = true;
     (void)ctx;
     for (size_t i = 0; i < directory.servers_n; i++) {
         const char *cause = NULL;
-        if (ldap_login_probe(&directory.settings, &directory.servers[i], &cause) != GZ_MEMORY)
+        if (ldap_login_test_connection(&directory.settings, &directory.servers[i], &cause) !=
+            GZ_MEMORY)
             set_server_health(i, cause);
         if (cause != NULL) all_work = false;
     }
@@ -102,7 +104,7 @@ enum gz_err staff_ldap_start_monitoring(void)
 {
     if (!is_used) return GZ_OK;
     alarm_set_if(ALARM_DIRECTORY_AWAY, "", directory.servers_n == 0);
-    return worker_start(probe_servers, NULL, &prober);
+    return worker_start(probe_ldap_servers, NULL, &prober);
 }
 
 void staff_ldap_stop_monitoring(void)
@@ -137,14 +139,15 @@ static void release_password_check_slot(void)
     (void)pthread_cond_broadcast(&check_ended);
 }
 
-/* A wrong password is not offered to another server, which would count it again. */
+/* Checks the password at the LDAP servers in the given order, until one answers. A rejected
+ * password is not tried at another server, which would count a second failure. */
 static enum gz_err try_password_on_servers(const size_t *order, const char *name,
                                            struct bytes password, struct buf *why)
 {
     for (size_t i = 0; i < directory.servers_n; i++) {
         const char       *cause = NULL;
-        const enum gz_err e = ldap_login_check(&directory.settings, &directory.servers[order[i]],
-                                               name, password, &cause);
+        const enum gz_err e = ldap_login_verify_password(
+            &directory.settings, &directory.servers[order[i]], name, password, &cause);
         if (e != GZ_MEMORY) set_server_health(order[i], cause);
         if (cause == NULL) return e;
         if (prober != NULL) worker_wake(prober);

@@ -3,11 +3,12 @@
  * passwords, so that they can sign in while the directory fails. */
 #pragma once
 #include "host/ldap_login.h"
-#include "store/people/account.h"
+#include "store/people/user_account.h"
 
 enum { DIRECTORY_SERVERS_MAX = 4 };
 
-/* Stands in place of the hash in an account that has no local password. No password matches it. */
+/* This placeholder is stored instead of a password hash in an account whose password the LDAP
+ * directory checks. No password matches it. */
 #define DIRECTORY_PASSWORD_MARK "$directory"
 
 struct staff_ldap_config {
@@ -35,7 +36,7 @@ bool staff_ldap_checks_password_of(const struct account *a);
 bool staff_lacks_local_password(const struct account *a);
 
 /* Checks the password at the first LDAP server that works. Call it outside any transaction. The
- * thread releases its sign-in lock (sign_in_lock.h) while it waits. GZ_DENIED, without a sentence:
- * the password is wrong. GZ_BUSY with *why: the password could not be checked. */
+ * thread releases its sign-in lock (sign_in_lock_handling.h) while it waits. GZ_DENIED, without a
+ * sentence: the password is wrong. GZ_BUSY with *why: the password could not be checked. */
 enum gz_err staff_ldap_verify_password(const struct account *a, struct bytes password,
                                        struct buf *why);

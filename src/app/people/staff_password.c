@@ -10,7 +10,7 @@
 
 enum { PASSWORD_PIECES_MIN = 6, KNOWN_PIECE_MIN = 3 };
 
-/* Sequences, keyboard patterns and words that make up common twelve-character passwords. */
+/* Sequences, keyboard patterns and words from which common twelve-character passwords are made. */
 static const char common_pieces[] =
     "01234567890 09876543210 abcdefghijklmnopqrstuvwxyz zyxwvutsrqponmlkjihgfedcba "
     "qwertyuiop[] asdfghjkl;' zxcvbnm,./ poiuytrewq lkjhgfdsa mnbvcxz ~!@#$%^&*()_+ "
@@ -21,12 +21,13 @@ static const char common_pieces[] =
     "yinhang bank fayuan guzheng sunshine princess football dragon monkey superman "
     "2020 2021 2022 2023 2024 2025 2026 2027 2028 2029 2030 ";
 
-/* Estimates a password's complexity by counting the pieces of the text after offset known_n. A
- * piece is a substring that occurs earlier in the text, or else a single character. */
-static size_t count_password_pieces(struct bytes text, size_t known_n)
+/* Estimates a password's complexity as the number of pieces in `text`, from start_offset on. A
+ * repetition of an earlier substring counts as one piece, and so does every other single
+ * character. */
+static size_t estimate_password_complexity(struct bytes text, size_t start_offset)
 {
     size_t pieces = 0;
-    for (size_t at = known_n; at < text.n; pieces++) {
+    for (size_t at = start_offset; at < text.n; pieces++) {
         size_t longest = 0;
         for (size_t from = 0; from < at; from++) {
             size_t n = 0;
@@ -39,20 +40,21 @@ static size_t count_password_pieces(struct bytes text, size_t known_n)
     return pieces;
 }
 
-static enum gz_err refuse_password(struct buf *why, const char *sentence)
+static enum gz_err refuse_password(struct buf *why, const char *message)
 {
-    return refuse_all(why, GZ_MALFORMED, "“新密码”", sentence);
+    return refuse_all(why, GZ_MALFORMED, "“新密码”", message);
 }
 
-static enum gz_err check_not_common_password(const struct staff *s, struct bytes password,
+static enum gz_err check_not_common_password(const struct staff_member *s, struct bytes password,
                                              struct buf *why)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
-    TRY(buf_add_all(&text, common_pieces, s->account.name, " ", s->life.number, " "));
+    TRY(buf_add_all(&text, common_pieces, s->account.name, " ", s->lifecycle.number, " "));
     const size_t known_n = text.n;
     TRY(buf_add(&text, password));
     for (size_t i = 0; i < text.n; i++) text.p[i] = (uint8_t)tolower(text.p[i]);
-    if (count_password_pieces(buf_bytes(&text), known_n) >= PASSWORD_PIECES_MIN) return GZ_OK;
+    if (estimate_password_complexity(buf_bytes(&text), known_n) >= PASSWORD_PIECES_MIN)
+        return GZ_OK;
     return refuse_password(why, "容易被猜到：请避免常见词、登录名、连续或重复的字符，可使用一句话");
 }
 
@@ -64,7 +66,7 @@ static enum gz_err check_password_not_reused(struct bytes password, const char *
     return e == GZ_DENIED ? GZ_OK : e;
 }
 
-enum gz_err staff_password_check_and_hash(struct db *db, const struct staff *s,
+enum gz_err staff_password_check_and_hash(struct db *db, const struct staff_member *s,
                                           struct bytes password, char hash[PASSWORD_HASH_SIZE],
                                           struct buf *why)
 {
@@ -84,27 +86,27 @@ static bool has_ldap_password_placeholder(const struct account *a)
     return strcmp(a->password, DIRECTORY_PASSWORD_MARK) == 0;
 }
 
-static enum gz_err remember_password(struct db *db, const struct staff *s)
+static enum gz_err add_to_password_history(struct db *db, const struct staff_member *s)
 {
     if (!staff_has_password(s) || has_ldap_password_placeholder(&s->account)) return GZ_OK;
     return former_password_add(db, &s->account);
 }
 
-enum gz_err staff_password_replace_by_ldap(struct db *db, struct staff *s)
+enum gz_err staff_password_replace_by_ldap(struct db *db, struct staff_member *s)
 {
     if (has_ldap_password_placeholder(&s->account)) return GZ_OK;
-    TRY(remember_password(db, s));
+    TRY(add_to_password_history(db, s));
     memcpy(s->account.password, DIRECTORY_PASSWORD_MARK, sizeof DIRECTORY_PASSWORD_MARK);
-    return account_set(db, &s->account);
+    return account_update(db, &s->account);
 }
 
-enum gz_err staff_password_store(struct db *db, struct staff *s,
+enum gz_err staff_password_store(struct db *db, struct staff_member *s,
                                  const char hash[PASSWORD_HASH_SIZE], struct time now)
 {
-    TRY(remember_password(db, s));
+    TRY(add_to_password_history(db, s));
     memcpy(s->account.password, hash, PASSWORD_HASH_SIZE);
     s->account.failures = 0;
-    s->password_on = date_to_days(date_in_beijing(now));
-    TRY(account_set(db, &s->account));
-    return staff_put(db, s);
+    s->password_changed_day = date_to_days(date_in_beijing(now));
+    TRY(account_update(db, &s->account));
+    return staff_account_put_lifecycle(db, s);
 }

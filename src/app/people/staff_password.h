@@ -1,18 +1,18 @@
-/* The rules for a password that staff choose themselves. */
+/* The rules for the passwords that staff choose. */
 #pragma once
-#include "store/people/staff.h"
+#include "store/people/staff_account_lifecycle.h"
 
 enum { PASSWORD_DAYS = 90 };
 
 /* Checks and hashes a new password. This is slow, so call it before the transaction. GZ_MALFORMED
  * with *why: the password is too short, easy to guess, or one of the last five. */
-enum gz_err staff_password_check_and_hash(struct db *db, const struct staff *s,
+enum gz_err staff_password_check_and_hash(struct db *db, const struct staff_member *s,
                                           struct bytes password, char hash[PASSWORD_HASH_SIZE],
                                           struct buf *why);
 /* Stores the new password's hash and the staff account *s, in the caller's transaction. */
-enum gz_err staff_password_store(struct db *db, struct staff *s,
+enum gz_err staff_password_store(struct db *db, struct staff_member *s,
                                  const char hash[PASSWORD_HASH_SIZE], struct time now);
 /* Replaces the local password with the placeholder that says that the LDAP directory checks the
  * password, in the caller's transaction. A password that its owner no longer uses must not become
  * valid again when the settings or the role change. */
-enum gz_err staff_password_replace_by_ldap(struct db *db, struct staff *s);
+enum gz_err staff_password_replace_by_ldap(struct db *db, struct staff_member *s);

@@ -1,7 +1,7 @@
 #include "app/people/staff_sign_in.h"
 
 #include "app/audit_note.h"
-#include "app/people/log_in.h"
+#include "app/people/password_check.h"
 #include "app/people/staff_ldap.h"
 #include "app/people/staff_account_changes.h"
 #include "app/people/staff_password.h"
@@ -14,70 +14,73 @@
 
 struct sign_in_attempt {
     struct db                *db;
-    const struct credentials *c;
+    const struct credentials *credentials;
     struct time               now;
     struct buf               *why;
     /* The account that is signing in. All zero for an unknown login name. */
-    struct staff              s;
+    struct staff_member       staff;
 };
 
-static enum gz_err read_claimed_account(struct sign_in_attempt *t)
+static enum gz_err load_account_by_login_name(struct sign_in_attempt *t)
 {
-    const enum gz_err e = staff_get(t->db, t->c->user, &t->s);
-    if (e == GZ_MISSING) t->s = (struct staff){0};
+    const enum gz_err e = staff_account_get(t->db, t->credentials->user, &t->staff);
+    if (e == GZ_MISSING) t->staff = (struct staff_member){0};
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-static enum gz_err begin_attempt(struct sign_in_attempt *t)
+static enum gz_err begin_sign_in_attempt(struct sign_in_attempt *t)
 {
     people_refresh();
     TRY(staff_mark_dormant_accounts(t->db, t->now));
-    TRY(read_claimed_account(t));
-    if (t->s.account.id != 0) audit_note_claimed_account(&t->s.account);
+    TRY(load_account_by_login_name(t));
+    if (t->staff.account.id != 0) audit_note_unverified_account(&t->staff.account);
     return GZ_OK;
 }
 
 /* Returns whether the LDAP directory keeps the user's password, so that the user chooses no local
  * one. */
-static bool keeps_password_in_ldap(const struct sign_in_attempt *t)
+static bool is_password_in_ldap(const struct sign_in_attempt *t)
 {
-    return staff_ldap_covers_role(&t->s.account);
+    return staff_ldap_covers_role(&t->staff.account);
 }
 
 /* Completes an activation or a change of password, for a user whose other credentials are already
  * verified. */
-static enum gz_err renew_password(struct sign_in_attempt *t)
+static enum gz_err set_new_password(struct sign_in_attempt *t)
 {
     DEFER(staff_change_context_fini)
-    struct staff_change_context o = {.db = t->db, .now = t->now, .by = &t->s.account};
-    const struct staff          proved = t->s;
+    struct staff_change_context o = {.db = t->db, .now = t->now, .actor = &t->staff.account};
+    const struct staff_member   proved = t->staff;
     char                        hash[PASSWORD_HASH_SIZE];
-    const bool                  is_local = !keeps_password_in_ldap(t);
+    const bool                  is_local = !is_password_in_ldap(t);
     if (is_local)
-        TRY(staff_password_check_and_hash(t->db, &t->s, t->c->new_password, hash, t->why));
-    else if (t->c->new_password.n > 0) return refuse(t->why, GZ_MALFORMED, PASSWORD_IS_ELSEWHERE);
+        TRY(staff_password_check_and_hash(t->db, &t->staff, t->credentials->new_password, hash,
+                                          t->why));
+    else if (t->credentials->new_password.n > 0)
+        return refuse(t->why, GZ_MALFORMED, PASSWORD_IS_ELSEWHERE);
     DB_BEGIN(t->db);
-    TRY(read_claimed_account(t));
-    if (t->s.life.state != proved.life.state ||
-        !bytes_eq(BYTES_OF(t->s.seed.b), BYTES_OF(proved.seed.b)) ||
-        strcmp(t->s.account.password, proved.account.password) != 0)
+    TRY(load_account_by_login_name(t));
+    if (t->staff.lifecycle.state != proved.lifecycle.state ||
+        !bytes_eq(BYTES_OF(t->staff.totp_seed.b), BYTES_OF(proved.totp_seed.b)) ||
+        strcmp(t->staff.account.password, proved.account.password) != 0)
         return refuse(t->why, GZ_DENIED, "账号刚刚发生变更：请重试");
-    if (proved.last_step > t->s.last_step) t->s.last_step = proved.last_step;
-    if (t->s.life.state == ACCOUNT_INVITED)
-        TRY(staff_apply_account_event(&o, &t->s, (struct account_event){.kind = ACCOUNT_ACCEPT},
+    if (proved.last_totp_step > t->staff.last_totp_step)
+        t->staff.last_totp_step = proved.last_totp_step;
+    if (t->staff.lifecycle.state == ACCOUNT_INVITED)
+        TRY(staff_apply_account_event(&o, &t->staff, (struct account_event){.kind = ACCOUNT_ACCEPT},
                                       t->why));
-    else TRY(staff_count_sign_in_attempt(t->db, &t->s, true, t->now));
-    TRY(is_local ? staff_password_store(t->db, &t->s, hash, t->now)
-                 : staff_password_replace_by_ldap(t->db, &t->s));
+    else TRY(staff_count_sign_in_attempt(t->db, &t->staff, true, t->now));
+    TRY(is_local ? staff_password_store(t->db, &t->staff, hash, t->now)
+                 : staff_password_replace_by_ldap(t->db, &t->staff));
     return db_commit(t->db);
 }
 
-static enum gz_err retire_local_password(struct sign_in_attempt *t)
+static enum gz_err replace_local_password_by_ldap(struct sign_in_attempt *t)
 {
-    if (strcmp(t->s.account.password, DIRECTORY_PASSWORD_MARK) == 0) return GZ_OK;
+    if (strcmp(t->staff.account.password, DIRECTORY_PASSWORD_MARK) == 0) return GZ_OK;
     DB_BEGIN(t->db);
-    TRY(read_claimed_account(t));
-    if (keeps_password_in_ldap(t)) TRY(staff_password_replace_by_ldap(t->db, &t->s));
+    TRY(load_account_by_login_name(t));
+    if (is_password_in_ldap(t)) TRY(staff_password_replace_by_ldap(t->db, &t->staff));
     return db_commit(t->db);
 }
 
@@ -85,27 +88,30 @@ static enum gz_err retire_local_password(struct sign_in_attempt *t)
  * as for a local account. */
 static enum gz_err log_in_via_ldap(struct sign_in_attempt *t, int64_t *wait_s)
 {
-    *wait_s = log_in_wait_s(&t->s.account, t->now);
+    *wait_s = password_retry_delay_s(&t->staff.account, t->now);
     if (*wait_s > 0) return GZ_BUSY;
-    const enum gz_err e = staff_ldap_verify_password(&t->s.account, t->c->password, t->why);
+    const enum gz_err e =
+        staff_ldap_verify_password(&t->staff.account, t->credentials->password, t->why);
     if (e != GZ_DENIED) TRY(e);
-    TRY(log_in_count_attempt(t->db, &t->s.account, e == GZ_OK, t->now));
+    TRY(password_update_failure_count(t->db, &t->staff.account, e == GZ_OK, t->now));
     return e;
 }
 
 static enum gz_err authenticate_by_password(struct sign_in_attempt *t)
 {
     int64_t    wait_s = 0;
-    const bool asks_directory = staff_ldap_checks_password_of(&t->s.account) &&
-                                staff_has_password(&t->s) && !t->s.account.is_disabled;
-    enum gz_err e = asks_directory
-                        ? log_in_via_ldap(t, &wait_s)
-                        : log_in(t->db, t->c->user, t->c->password, t->now, &t->s.account, &wait_s);
+    const bool asks_directory = staff_ldap_checks_password_of(&t->staff.account) &&
+                                staff_has_password(&t->staff) && !t->staff.account.is_disabled;
+    enum gz_err e = asks_directory ? log_in_via_ldap(t, &wait_s)
+                                   : verify_login_and_password(t->db, t->credentials->user,
+                                                               t->credentials->password, t->now,
+                                                               &t->staff.account, &wait_s);
     /* Customers cannot use the sign-in for staff. */
-    if (e == GZ_OK && account_may(&t->s.account, ACT_PHONE_READ)) e = GZ_DENIED;
+    if (e == GZ_OK && account_role_allows(&t->staff.account, ACT_PHONE_READ)) e = GZ_DENIED;
     if (e != GZ_DENIED && wait_s == 0) return e;
     if (people_are_named()) {
-        if (wait_s > 0 && password_verify(t->c->password, NULL) == GZ_MEMORY) return GZ_MEMORY;
+        if (wait_s > 0 && password_verify(t->credentials->password, NULL) == GZ_MEMORY)
+            return GZ_MEMORY;
         return refuse(t->why, GZ_DENIED, SIGN_IN_REFUSED);
     }
     if (wait_s == 0) return refuse(t->why, e, "登录名或密码错误，或账号已停用");
@@ -116,35 +122,35 @@ static enum gz_err authenticate_by_password(struct sign_in_attempt *t)
 /* Checks the one-time code without using it up. */
 static bool has_valid_one_time_code(const struct sign_in_attempt *t)
 {
-    struct staff unchanged = t->s;
-    return second_factor_check(&unchanged, t->c->code, t->now) == TOTP_GOOD;
+    struct staff_member unchanged = t->staff;
+    return staff_verify_totp_code(&unchanged, t->credentials->code, t->now) == TOTP_GOOD;
 }
 
 static bool may_account_sign_in(const struct sign_in_attempt *t)
 {
-    return !t->s.account.is_disabled && account_is_in_use(&t->s.life) &&
-           !staff_is_locked(&t->s, t->now);
+    return !t->staff.account.is_disabled && account_is_active_or_locked(&t->staff.lifecycle) &&
+           !staff_is_locked(&t->staff, t->now);
 }
 
 /* The LDAP directory is not asked about an account that cannot sign in, so that guesses at a locked
  * account do not also lock the person's directory account. */
 static enum gz_err verify_password(const struct sign_in_attempt *t)
 {
-    const struct account *a = &t->s.account;
+    const struct account *a = &t->staff.account;
     if (!staff_ldap_checks_password_of(a))
-        return password_verify(t->c->password, a->is_disabled ? NULL : a->password);
-    if (!may_account_sign_in(t)) return password_verify(t->c->password, NULL);
-    return staff_ldap_verify_password(a, t->c->password, t->why);
+        return password_verify(t->credentials->password, a->is_disabled ? NULL : a->password);
+    if (!may_account_sign_in(t)) return password_verify(t->credentials->password, NULL);
+    return staff_ldap_verify_password(a, t->credentials->password, t->why);
 }
 
 /* Checks the password's age. GZ_CONFLICT: the user must choose a new password first. */
-static enum gz_err check_password_age(const struct sign_in_attempt *t)
+static enum gz_err check_password_not_expired(const struct sign_in_attempt *t)
 {
-    if (t->c->may_be_expired || keeps_password_in_ldap(t)) return GZ_OK;
-    if (staff_lacks_local_password(&t->s.account))
+    if (t->credentials->may_be_expired || is_password_in_ldap(t)) return GZ_OK;
+    if (staff_lacks_local_password(&t->staff.account))
         return refuse(t->why, GZ_CONFLICT, "管理员须使用本系统的密码：请在登录页面设置新密码");
     if (people_are_named() &&
-        date_to_days(date_in_beijing(t->now)) >= t->s.password_on + PASSWORD_DAYS)
+        date_to_days(date_in_beijing(t->now)) >= t->staff.password_changed_day + PASSWORD_DAYS)
         return refuse(t->why, GZ_CONFLICT, "密码已使用满 90 天：请在登录页面设置新密码");
     return GZ_OK;
 }
@@ -157,32 +163,33 @@ static enum gz_err check_password_age(const struct sign_in_attempt *t)
  * password follows, the code is used up only when that password is accepted. */
 static enum gz_err authenticate_by_password_and_totp(struct sign_in_attempt *t)
 {
-    const struct account tried = t->s.account;
+    const struct account tried = t->staff.account;
     const enum gz_err    e = verify_password(t);
     if (e != GZ_DENIED) TRY(e);
     if (!may_account_sign_in(t) || (e != GZ_OK && !has_valid_one_time_code(t)))
         return refuse(t->why, GZ_DENIED, SIGN_IN_REFUSED);
     DB_BEGIN(t->db);
-    TRY(read_claimed_account(t));
+    TRY(load_account_by_login_name(t));
     if (!may_account_sign_in(t)) return refuse(t->why, GZ_DENIED, SIGN_IN_REFUSED);
-    if (e != GZ_OK || strcmp(tried.password, t->s.account.password) != 0 ||
-        second_factor_check(&t->s, t->c->code, t->now) != TOTP_GOOD) {
-        TRY(staff_count_sign_in_attempt(t->db, &t->s, false, t->now));
+    if (e != GZ_OK || strcmp(tried.password, t->staff.account.password) != 0 ||
+        staff_verify_totp_code(&t->staff, t->credentials->code, t->now) != TOTP_GOOD) {
+        TRY(staff_count_sign_in_attempt(t->db, &t->staff, false, t->now));
         TRY(db_commit(t->db));
         return refuse(t->why, GZ_DENIED, SIGN_IN_REFUSED);
     }
-    if (t->c->new_password.n > 0) return GZ_OK;
-    TRY(check_password_age(t));
-    TRY(staff_count_sign_in_attempt(t->db, &t->s, true, t->now));
+    if (t->credentials->new_password.n > 0) return GZ_OK;
+    TRY(check_password_not_expired(t));
+    TRY(staff_count_sign_in_attempt(t->db, &t->staff, true, t->now));
     return db_commit(t->db);
 }
 
-static enum gz_err check_invitation(const struct sign_in_attempt *t)
+static enum gz_err verify_activation_code(const struct sign_in_attempt *t)
 {
-    const struct hash given = activation_code_hash(t->c->invitation);
-    const bool        is_held = t->s.life.state == ACCOUNT_INVITED &&
-                         date_to_days(date_in_beijing(t->now)) <= t->s.life.invited_until &&
-                         bytes_eq(BYTES_OF(given.b), BYTES_OF(t->s.invitation.b));
+    const struct hash given = activation_code_hash(t->credentials->invitation);
+    const bool        is_held =
+        t->staff.lifecycle.state == ACCOUNT_INVITED &&
+        date_to_days(date_in_beijing(t->now)) <= t->staff.lifecycle.invited_until &&
+        bytes_eq(BYTES_OF(given.b), BYTES_OF(t->staff.activation_code_hash.b));
     return is_held ? GZ_OK : refuse(t->why, GZ_DENIED, INVITATION_REFUSED);
 }
 
@@ -191,21 +198,22 @@ static enum gz_err check_invitation(const struct sign_in_attempt *t)
  * up. */
 static enum gz_err authenticate_by_invitation(struct sign_in_attempt *t)
 {
-    TRY(check_invitation(t));
-    if (second_factor_check(&t->s, t->c->code, t->now) != TOTP_GOOD)
+    TRY(verify_activation_code(t));
+    if (staff_verify_totp_code(&t->staff, t->credentials->code, t->now) != TOTP_GOOD)
         return refuse(t->why, GZ_MALFORMED, "动态口令不符：请扫描本页的二维码，并核对手机的时间");
-    if (!keeps_password_in_ldap(t)) return GZ_OK;
-    if (t->c->password.n == 0) return refuse(t->why, GZ_DENIED, "请填写统一身份密码");
-    const enum gz_err e = staff_ldap_verify_password(&t->s.account, t->c->password, t->why);
+    if (!is_password_in_ldap(t)) return GZ_OK;
+    if (t->credentials->password.n == 0) return refuse(t->why, GZ_DENIED, "请填写统一身份密码");
+    const enum gz_err e =
+        staff_ldap_verify_password(&t->staff.account, t->credentials->password, t->why);
     if (e != GZ_DENIED) return e;
     return refuse(t->why, e, "统一身份密码错误，或统一身份认证中没有该登录名：请核对后重试");
 }
 
-/* Refuses an invalid login name or an empty password, which must never reach the LDAP directory.
- * The result does not depend on the account. */
-static enum gz_err check_credentials_fit_ldap(const struct credentials *c, struct buf *why)
+/* Refuses an invalid login name or an empty password, which must never be sent to the LDAP
+ * directory. The result does not depend on whether the account exists. */
+static enum gz_err check_credentials_valid_for_ldap(const struct credentials *c, struct buf *why)
 {
-    if (!account_is_login_name(c->user))
+    if (!account_is_valid_login_name(c->user))
         return refuse(why, GZ_DENIED, "登录名只含小写字母、数字、点和连字符，不带域名：请重新填写");
     if (c->password.n == 0 && c->invitation.n == 0)
         return refuse(why, GZ_DENIED, "密码不能为空：请填写密码");
@@ -215,31 +223,31 @@ static enum gz_err check_credentials_fit_ldap(const struct credentials *c, struc
 enum gz_err staff_sign_in(struct db *db, const struct credentials *c, struct time now,
                           struct account *who, struct buf *why)
 {
-    struct sign_in_attempt t = {.db = db, .c = c, .now = now, .why = why};
-    TRY(begin_attempt(&t));
-    if (staff_ldap_is_used()) TRY(check_credentials_fit_ldap(c, why));
+    struct sign_in_attempt t = {.db = db, .credentials = c, .now = now, .why = why};
+    TRY(begin_sign_in_attempt(&t));
+    if (staff_ldap_is_used()) TRY(check_credentials_valid_for_ldap(c, why));
     if (c->invitation.n > 0) TRY(authenticate_by_invitation(&t));
-    else if (staff_has_second_factor(&t.s)) TRY(authenticate_by_password_and_totp(&t));
+    else if (staff_has_second_factor(&t.staff)) TRY(authenticate_by_password_and_totp(&t));
     else TRY(authenticate_by_password(&t));
-    if (c->invitation.n > 0 || c->new_password.n > 0) TRY(renew_password(&t));
-    else if (keeps_password_in_ldap(&t)) TRY(retire_local_password(&t));
-    *who = t.s.account;
+    if (c->invitation.n > 0 || c->new_password.n > 0) TRY(set_new_password(&t));
+    else if (is_password_in_ldap(&t)) TRY(replace_local_password_by_ldap(&t));
+    *who = t.staff.account;
     return GZ_OK;
 }
 
-enum gz_err staff_open_invitation(struct db *db, const struct credentials *c, struct time now,
-                                  struct totp_enrolment *out, struct buf *why)
+enum gz_err staff_start_totp_enrolment(struct db *db, const struct credentials *c, struct time now,
+                                       struct totp_enrolment *out, struct buf *why)
 {
-    struct sign_in_attempt t = {.db = db, .c = c, .now = now, .why = why};
-    TRY(begin_attempt(&t));
+    struct sign_in_attempt t = {.db = db, .credentials = c, .now = now, .why = why};
+    TRY(begin_sign_in_attempt(&t));
     /* Check the activation code before the transaction, so that a wrong code does not take the
      * database's write lock. */
-    TRY(check_invitation(&t));
+    TRY(verify_activation_code(&t));
     DB_BEGIN(db);
-    TRY(read_claimed_account(&t));
-    TRY(check_invitation(&t));
-    TRY(second_factor_enrol(&t.s, out));
-    out->uses_directory = keeps_password_in_ldap(&t);
-    TRY(staff_put(db, &t.s));
+    TRY(load_account_by_login_name(&t));
+    TRY(verify_activation_code(&t));
+    TRY(staff_enrol_totp_secret(&t.staff, out));
+    out->uses_directory = is_password_in_ldap(&t);
+    TRY(staff_account_put_lifecycle(db, &t.staff));
     return db_commit(db);
 }

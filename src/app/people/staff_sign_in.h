@@ -1,5 +1,5 @@
-/* Authenticates staff, under either value of the setting `people`. Each function runs its own
- * transactions. */
+/* Authenticates staff, whether or not real-name accounts are required (the setting `people`). Each
+ * function runs its own transactions. */
 #pragma once
 #include "app/people/second_factor.h"
 
@@ -21,5 +21,5 @@ enum gz_err staff_sign_in(struct db *db, const struct credentials *c, struct tim
 /* Gives the holder of an activation code a secret for the authenticator app. Each call makes a new
  * secret, so the approver, who has seen the activation code, cannot learn the one that the owner
  * enrols. */
-enum gz_err staff_open_invitation(struct db *db, const struct credentials *c, struct time now,
-                                  struct totp_enrolment *out, struct buf *why);
+enum gz_err staff_start_totp_enrolment(struct db *db, const struct credentials *c, struct time now,
+                                       struct totp_enrolment *out, struct buf *why);

@@ -1,6 +1,6 @@
 #include "app/privacy/data_subject.h"
 
-#include "app/loan/second_borrower.h"
+#include "app/loan/conflicting_borrowers.h"
 #include "app/record/lookup_hash.h"
 #include "store/evidence/given_consent.h"
 #include "store/evidence/record.h"
@@ -10,24 +10,24 @@ void data_subject_fini(struct data_subject *s)
     pool_fini(&s->pool);
 }
 
-bool agreement_is_of_firm(enum agreement a)
+bool agreement_concerns_company(enum agreement a)
 {
     return a == AGREEMENT_ENTERPRISE_CREDIT || a == AGREEMENT_ENTITY_INFO;
 }
 
-/* Returns whether a recorded consent belongs to this person. Incoming records are matched to a
- * consent by identity number or by a firm's credit code, so a firm's representative must see
- * consents of both sorts. */
+/* Returns whether a recorded consent belongs to this person. It does if it has the person's
+ * identity number, or the credit code of the person's firm. Incoming records are matched to
+ * consents by both numbers, so a firm's representative must see both. */
 static bool is_consent_of_subject(const struct data_subject *s, const struct voucher_record *r,
                                   enum agreement a)
 {
-    const struct bytes number = loan_fact(s->loan, r, "subject.id_number");
-    if (bytes_eq(number, s->me.id_number)) return true;
-    return (number.n == 0 || agreement_is_of_firm(a)) && s->credit_code.n > 0 &&
-           bytes_eq(loan_fact(s->loan, r, "subject.credit_code"), s->credit_code);
+    const struct bytes number = loan_field_value(s->loan, r, "subject.id_number");
+    if (bytes_eq(number, s->party.id_number)) return true;
+    return (number.n == 0 || agreement_concerns_company(a)) && s->credit_code.n > 0 &&
+           bytes_eq(loan_field_value(s->loan, r, "subject.credit_code"), s->credit_code);
 }
 
-static struct date day_of_consent_ms(int64_t ms)
+static struct date beijing_date_of_unix_ms(int64_t ms)
 {
     return date_in_beijing((struct time){.s = ms / 1000});
 }
@@ -42,12 +42,12 @@ static enum gz_err add_granted_consent(const struct privacy_request_context *x,
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     if (!is_consent_of_subject(s, r, given.agreement)) return GZ_OK;
     struct granted_consent g = {r, given.agreement, GRANT_LIVE,
-                                .from = day_of_consent_ms(given.from_ms)};
-    if (given.until_ms != CONSENT_NO_END) g.until = day_of_consent_ms(given.until_ms - 1);
+                                .from = beijing_date_of_unix_ms(given.from_ms)};
+    if (given.until_ms != CONSENT_NO_END) g.until = beijing_date_of_unix_ms(given.until_ms - 1);
     if (given.until_ms / 1000 <= x->now.s) g.state = GRANT_OVER;
     if (given.withdrawn_ms != CONSENT_NO_END) {
         g.state = GRANT_WITHDRAWN;
-        g.withdrawn_on = day_of_consent_ms(given.withdrawn_ms);
+        g.withdrawn_on = beijing_date_of_unix_ms(given.withdrawn_ms);
     }
     POOL_APPEND(&s->pool, s->grants, &g);
     return pool_check_allocations(&s->pool);
@@ -55,16 +55,16 @@ static enum gz_err add_granted_consent(const struct privacy_request_context *x,
 
 /* Finds the person's firm in any party record. A person may be recorded twice, as a guarantor and
  * as the borrowing firm's representative. */
-static void find_firm_of_subject(struct data_subject *s)
+static void find_company_of_data_subject(struct data_subject *s)
 {
     for (size_t i = 0; i < s->loan->rows.records_n && s->credit_code.n == 0; i++) {
-        struct loan_person p;
-        if (!loan_person_of(s->loan, &s->loan->rows.records[i], &p) ||
-            !bytes_eq(p.id_number, s->me.id_number))
+        struct person_role_in_loan p;
+        if (!loan_person_from_party_record(s->loan, &s->loan->rows.records[i], &p) ||
+            !bytes_eq(p.id_number, s->party.id_number))
             continue;
-        s->credit_code = loan_fact(s->loan, p.party, "credit_code");
-        s->firm = loan_fact(s->loan, p.party, "enterprise.name");
-        if (s->firm.n == 0) s->firm = loan_fact(s->loan, p.party, "name");
+        s->credit_code = loan_field_value(s->loan, p.party, "credit_code");
+        s->firm = loan_field_value(s->loan, p.party, "enterprise.name");
+        if (s->firm.n == 0) s->firm = loan_field_value(s->loan, p.party, "name");
     }
 }
 
@@ -72,13 +72,13 @@ enum gz_err data_subject_read(const struct privacy_request_context *x,
                               const struct loan_facts *loan, const uint8_t person[PERSON_HASH_SIZE],
                               struct data_subject *out)
 {
-    if (!loan_person_find(x->bank, loan, person, &out->me)) return GZ_MISSING;
+    if (!loan_find_person_by_id_hash(x->bank, loan, person, &out->party)) return GZ_MISSING;
     out->loan = loan;
-    out->has_stranger = loan_has_second_borrower(loan);
-    memcpy(out->person, person, PERSON_HASH_SIZE);
-    out->name = loan_fact(loan, out->me.party, "person.name");
-    if (out->name.n == 0) out->name = loan_fact(loan, out->me.party, "name");
-    find_firm_of_subject(out);
+    out->has_ambiguous_borrower = loan_has_conflicting_borrowers(loan);
+    memcpy(out->person_hash, person, PERSON_HASH_SIZE);
+    out->name = loan_field_value(loan, out->party.party, "person.name");
+    if (out->name.n == 0) out->name = loan_field_value(loan, out->party.party, "name");
+    find_company_of_data_subject(out);
     for (size_t i = 0; i < loan->rows.records_n; i++)
         if (bytes_eq(loan->rows.records[i].kind, BYTES_LIT("consent.grant")))
             TRY(add_granted_consent(x, out, &loan->rows.records[i]));
@@ -90,11 +90,12 @@ enum gz_err data_subject_read_nth(const struct privacy_request_context *x,
                                   struct data_subject *out)
 {
     for (size_t i = 0; i < loan->rows.records_n; i++) {
-        struct loan_person p, first;
-        uint8_t            person[PERSON_HASH_SIZE];
-        if (!loan_person_of(loan, &loan->rows.records[i], &p)) continue;
+        struct person_role_in_loan p, first;
+        uint8_t                    person[PERSON_HASH_SIZE];
+        if (!loan_person_from_party_record(loan, &loan->rows.records[i], &p)) continue;
         lookup_hash_person(x->bank, p.id_number, person);
-        if (!loan_person_find(x->bank, loan, person, &first) || first.party != p.party) continue;
+        if (!loan_find_person_by_id_hash(x->bank, loan, person, &first) || first.party != p.party)
+            continue;
         if (number-- == 1) return data_subject_read(x, loan, person, out);
     }
     return GZ_MISSING;
@@ -113,11 +114,11 @@ const struct granted_consent *data_subject_latest_consent(const struct data_subj
 
 bool data_subject_may_consent_to(const struct data_subject *s, enum agreement a)
 {
-    return !agreement_is_of_firm(a) || s->credit_code.n > 0 ||
+    return !agreement_concerns_company(a) || s->credit_code.n > 0 ||
            data_subject_latest_consent(s, a) != NULL;
 }
 
 struct bytes data_subject_contract_no(const struct data_subject *s)
 {
-    return loan_fact(s->loan, s->me.party, "contract_no");
+    return loan_field_value(s->loan, s->party.party, "contract_no");
 }

@@ -1,10 +1,10 @@
-/* One person in one loan, with the authorisations (consents) that this person has given. Their
- * state comes from the same table against which incoming records are checked, so a page cannot
- * disagree with that check. */
+/* One person in one loan, with the consents that this person has given. The consents' state is read
+ * from the table that also validates incoming records, so the UI always agrees with that
+ * validation. */
 #pragma once
-#include "app/loan/loan_people.h"
+#include "app/loan/loan_party_roles.h"
 #include "app/privacy/privacy_request_context.h"
-#include "compliance/consent_step.h"
+#include "compliance/consent_state_machine.h"
 #include "litigation/memory_pool.h"
 
 struct granted_consent {
@@ -14,12 +14,12 @@ struct granted_consent {
     struct date                  from, until, withdrawn_on; /* Year 0: not set. */
 };
 struct data_subject {
-    const struct loan_facts *loan; /* borrowed */
-    struct loan_person       me;
-    uint8_t                  person[PERSON_HASH_SIZE];
-    struct bytes             name, firm, credit_code; /* firm and credit_code may be empty. */
-    bool                     has_stranger;            /* Two borrowers share the contract number. */
-    struct pool              pool;
+    const struct loan_facts   *loan; /* The person's loan. This struct does not own it. */
+    struct person_role_in_loan party;
+    uint8_t                    person_hash[PERSON_HASH_SIZE];
+    struct bytes               name, firm, credit_code; /* firm and credit_code may be empty. */
+    bool               has_ambiguous_borrower; /* Two borrowers share the contract number. */
+    struct memory_pool pool;
     struct {
         struct granted_consent *all;
         size_t                  n;
@@ -39,7 +39,7 @@ enum gz_err data_subject_read_nth(const struct privacy_request_context *x,
  * state, or else NULL. */
 const struct granted_consent *data_subject_latest_consent(const struct data_subject *s,
                                                           enum agreement             a);
-bool                          agreement_is_of_firm(enum agreement a);
+bool                          agreement_concerns_company(enum agreement a);
 /* Returns false for an agreement about a firm if the person, such as a guarantor, has no firm. */
 bool         data_subject_may_consent_to(const struct data_subject *s, enum agreement a);
 struct bytes data_subject_contract_no(const struct data_subject *s);

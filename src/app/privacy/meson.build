@@ -1,8 +1,8 @@
 app_sources += files(
-  'agreement_texts.c',
-  'consent_action.c',
-  'data_request.c',
+  'consent_agreement_versions.c',
+  'consent_grant_and_withdrawal.c',
+  'personal_data_request.c',
   'data_subject.c',
-  'personal_data.c',
-  'privacy_pdf.c',
+  'personal_data_report.c',
+  'consent_and_personal_data_pdf.c',
 )

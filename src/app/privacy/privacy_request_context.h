@@ -5,23 +5,24 @@
 #include <jansson.h>
 
 #include "app/bank.h"
-#include "compliance/step.h"
-#include "store/people/account.h"
+#include "compliance/state_machine_common.h"
+#include "store/people/user_account.h"
 
 struct privacy_request_context {
     const struct bank               *bank;
     struct db                       *db;
-    const struct account            *who;
+    const struct account            *user;
     const struct permission_request *permit;
     struct time                      now;
     bool                             is_on_phone;
     const json_t                    *body;
-    struct bytes                     scan; /* The scan of the document signed at the counter. */
-    struct buf                      *why;  /* Receives the explanation of a refusal. */
+    /* The scan of the consent document that the customer signed at the bank's counter. */
+    struct bytes                     signed_document_scan;
+    struct buf                      *why; /* Receives the explanation of a refusal. */
 };
 
-static inline struct step_actor privacy_actor(const struct privacy_request_context *x)
+static inline struct event_actor privacy_actor(const struct privacy_request_context *x)
 {
-    const struct account *person = x->who;
-    return (struct step_actor){x->now, bytes_str(person->name), person->role};
+    const struct account *person = x->user;
+    return (struct event_actor){x->now, bytes_str(person->name), person->role};
 }

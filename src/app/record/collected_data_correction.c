@@ -5,15 +5,15 @@
 
 #include "base/check_digit.h"
 #include "base/text.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 #include "litigation/suit_field_schema.h"
 
 enum { GUARANTEE_MONTHS_MAX = 600 };
-enum subject { OF_PERSON = 1, OF_FIRM = 2, OF_TRADER = 4, OF_GUARANTOR = 8 };
+enum party_type_bits { OF_PERSON = 1, OF_FIRM = 2, OF_TRADER = 4, OF_GUARANTOR = 8 };
 
 static const struct correctable_fact {
-    const char *label, *member;
-    unsigned    whose;
+    const char *label, *json_path;
+    unsigned    party_types;
     const char *choices; /* The allowed values, separated by spaces. NULL: any text is allowed. */
 } correctables[] = {
     {"工作单位", "employer", OF_PERSON, NULL},
@@ -28,12 +28,12 @@ static const struct correctable_fact {
     {"保证期间（月）", "guarantee/months", OF_GUARANTOR, NULL},
 };
 
-void collected_correction_fini(struct collected_correction *c)
+void collected_data_correction_fini(struct collected_data_correction *c)
 {
     json_decref(c->value);
 }
 
-/* --- which fact, and whose -------------------------------------------------------------------- */
+/* --- finding the corrected fact and the party that it concerns -------------------------------- */
 
 static bool strip_text_suffix(struct bytes *text, struct bytes end)
 {
@@ -44,13 +44,13 @@ static bool strip_text_suffix(struct bytes *text, struct bytes end)
 }
 
 /* Returns the correctable fact that `field` names, or NULL. A field may have the form PARTY的FACT
- * ("PARTY's FACT"). *who receives PARTY, or is empty if no party is named. */
-static const struct correctable_fact *find_correctable_fact(struct bytes field, struct bytes *who)
+ * ("PARTY's FACT"). *party receives PARTY, or is empty if no party is named. */
+static const struct correctable_fact *find_correctable_fact(struct bytes field, struct bytes *party)
 {
     for (size_t i = 0; i < COUNT_OF(correctables); i++) {
-        *who = field;
-        if (strip_text_suffix(who, bytes_str(correctables[i].label)) &&
-            (who->n == 0 || strip_text_suffix(who, BYTES_LIT("的"))))
+        *party = field;
+        if (strip_text_suffix(party, bytes_str(correctables[i].label)) &&
+            (party->n == 0 || strip_text_suffix(party, BYTES_LIT("的"))))
             return &correctables[i];
     }
     return NULL;
@@ -62,69 +62,73 @@ bool collected_field_is_correctable(struct bytes field)
     return find_correctable_fact(field, &who) != NULL;
 }
 
-static const char *subject_id_number_of(const json_t *card)
+static const char *id_number_of_collected_item(const json_t *item)
 {
-    const char *of = json_string_value(json_object_get(card, "of"));
+    const char *of = json_string_value(json_object_get(item, "of"));
     return of == NULL ? "" : of;
 }
 
-/* Returns the type of party that a card (data that a robot read from one page) describes, or 0.
- * Identity cards are ignored, because a firm's representative has one but is not a party. */
-static unsigned party_type_of_collected_card(const json_t *card)
+/* Returns the type of party (person, firm, sole trader or guarantor) that an item collected by a
+ * robot describes, or 0. Identity cards are ignored, because a firm's representative has one but is
+ * not a party. */
+static unsigned party_type_of_collected_item(const json_t *item)
 {
-    const struct bytes of = bytes_str(subject_id_number_of(card));
+    const struct bytes of = bytes_str(id_number_of_collected_item(item));
     if (of.n == 0) return 0;
-    if (collected_card_has_type(card, CARD_GUARANTEE)) return OF_GUARANTOR;
-    if (!collected_card_has_type(card, CARD_CUSTOMER) &&
-        !collected_card_has_type(card, CARD_LICENCE))
+    if (collected_item_has_type(item, CARD_GUARANTEE)) return OF_GUARANTOR;
+    if (!collected_item_has_type(item, CARD_CUSTOMER) &&
+        !collected_item_has_type(item, CARD_LICENCE))
         return 0;
     if (of.p[0] != '9' || !check_digit_passes(credit_code_check(of))) return OF_PERSON;
     return of.p[1] == '2' ? OF_TRADER : OF_FIRM;
 }
 
-static bool party_has_name_or_number(const json_t *cards, const char *number, struct bytes who)
+static bool party_has_name_or_number(const json_t *collected_items, const char *id_number,
+                                     struct bytes name_or_number)
 {
     static const char *const names[] = {"客户名称", "姓名", "名称"};
-    JSON_EACH(card, cards) {
-        for (size_t k = 0; k < COUNT_OF(names) && strcmp(subject_id_number_of(card), number) == 0;
-             k++)
-            if (bytes_eq(who, bytes_str(collected_card_value(card, names[k])))) return true;
+    JSON_EACH(card, collected_items) {
+        for (size_t k = 0;
+             k < COUNT_OF(names) && strcmp(id_number_of_collected_item(card), id_number) == 0; k++)
+            if (bytes_eq(name_or_number, bytes_str(collected_item_get_value(card, names[k]))))
+                return true;
     }
-    return who.n == 0 || bytes_eq(who, bytes_str(number));
+    return name_or_number.n == 0 || bytes_eq(name_or_number, bytes_str(id_number));
 }
 
-static void find_corrected_party(const json_t *cards, const struct correctable_fact *fact,
-                                 struct bytes who, struct collected_correction *out)
+static void find_corrected_party(const json_t *collected_items, const struct correctable_fact *fact,
+                                 struct bytes party, struct collected_data_correction *out)
 {
-    JSON_EACH(card, cards) {
-        const char *of = subject_id_number_of(card);
-        if ((party_type_of_collected_card(card) & fact->whose) == 0 ||
-            !party_has_name_or_number(cards, of, who))
+    JSON_EACH(card, collected_items) {
+        const char *of = id_number_of_collected_item(card);
+        if ((party_type_of_collected_item(card) & fact->party_types) == 0 ||
+            !party_has_name_or_number(collected_items, of, party))
             continue;
-        if (out->of == NULL) out->of = of;
-        out->is_one = out->is_one && strcmp(out->of, of) == 0;
+        if (out->party_id_number == NULL) out->party_id_number = of;
+        out->has_unique_party = out->has_unique_party && strcmp(out->party_id_number, of) == 0;
     }
 }
-
-/* --- its value -------------------------------------------------------------------------------- */
 
 /* Converts a corrected value to the JSON format that a suit uses for this fact. NULL: the value is
  * invalid for this fact. */
 static json_t *corrected_fact_to_json(const struct correctable_fact *fact, struct bytes text)
 {
     uint64_t months;
-    if (fact->choices != NULL && !word_list_contains(bytes_str(fact->choices), text)) return NULL;
-    if (strcmp(fact->member, "guarantee/mode") == 0)
+    if (fact->choices != NULL && !spaced_list_contains_word(bytes_str(fact->choices), text))
+        return NULL;
+    if (strcmp(fact->json_path, "guarantee/mode") == 0)
         return json_string(bytes_eq(text, BYTES_LIT("一般保证")) ? "general" : "joint");
-    if (strcmp(fact->member, "guarantee/months") != 0)
+    if (strcmp(fact->json_path, "guarantee/months") != 0)
         return json_stringn((const char *)text.p, text.n);
     return text_to_u64(text, GUARANTEE_MONTHS_MAX, &months) == GZ_OK && months > 0
                ? json_integer((json_int_t)months)
                : NULL;
 }
 
-enum gz_err collected_correction_read(const json_t *cards, struct bytes field, struct bytes value,
-                                      struct collected_correction *out, char hint[INTAKE_HINT_SIZE])
+enum gz_err collected_data_parse_correction(const json_t *collected_items, struct bytes field,
+                                            struct bytes                      value,
+                                            struct collected_data_correction *out,
+                                            char hint[INTAKE_HINT_SIZE])
 {
     struct bytes                   who;
     const struct correctable_fact *fact = find_correctable_fact(field, &who);
@@ -135,12 +139,14 @@ enum gz_err collected_correction_read(const json_t *cards, struct bytes field, s
                        "当事人记录");
         return GZ_MISSING;
     }
-    struct collected_correction c = {.member = fact->member, .label = fact->label, .is_one = true};
-    find_corrected_party(cards, fact, who, &c);
+    struct collected_data_correction c = {
+        .json_path = fact->json_path, .label = fact->label, .has_unique_party = true};
+    find_corrected_party(collected_items, fact, who, &c);
     (void)snprintf(hint, INTAKE_HINT_SIZE, "%s：字段请写成“姓名的%s”或“证件号码的%s”",
-                   c.of == NULL ? "采集的内容中无此当事人" : "有多位当事人，无法确定所属",
+                   c.party_id_number == NULL ? "采集的内容中无此当事人"
+                                             : "有多位当事人，无法确定所属",
                    fact->label, fact->label);
-    if (c.of == NULL) return GZ_MISSING;
+    if (c.party_id_number == NULL) return GZ_MISSING;
     c.value = corrected_fact_to_json(fact, value);
     if (c.value == NULL) {
         (void)snprintf(hint, INTAKE_HINT_SIZE, "更正后的%s：请写%s%s", fact->label,

@@ -8,26 +8,27 @@
 
 #define COLLECTION_KIND "case.collection"
 
-struct collected_correction {
+struct collected_data_correction {
     /* The party's identity number or credit code. It points into the collected data. */
-    const char *of;
+    const char *party_id_number;
     /* The corrected field's path in the JSON of a suit's defendant, such as "employer",
      * "guarantee/mode". */
-    const char *member;
+    const char *json_path;
     const char *label;
     /* The corrected value, in the format that a suit uses. This struct owns it. */
     json_t     *value;
-    bool        is_one; /* Exactly one party matches. */
+    bool        has_unique_party; /* Exactly one party of the loan matches the correction. */
 };
 /* Releases what the argument owns. Use with DEFER. */
-void collected_correction_fini(struct collected_correction *c);
+void collected_data_correction_fini(struct collected_data_correction *c);
 
 /* Parses a correction of data that robots collected. GZ_MISSING: the field is not a correctable
- * fact, or no matching party has it. GZ_MALFORMED: the value is invalid for the fact. After these
- * errors, and if is_one is false, `hint` explains how to write the correction. */
-enum gz_err collected_correction_read(const json_t *cards, struct bytes field, struct bytes value,
-                                      struct collected_correction *out,
-                                      char                         hint[INTAKE_HINT_SIZE]);
+ * fact, or no matching party has it. GZ_MALFORMED: the value is invalid. After these errors, and if
+ * several parties match, `hint` explains how to write the correction. */
+enum gz_err collected_data_parse_correction(const json_t *collected_items, struct bytes field,
+                                            struct bytes                      value,
+                                            struct collected_data_correction *out,
+                                            char hint[INTAKE_HINT_SIZE]);
 /* Returns whether the field names a fact that robots collect and that can be corrected, for any
  * party. */
 bool        collected_field_is_correctable(struct bytes field);

@@ -28,10 +28,10 @@ static enum gz_err append_item_field_text(const struct intake_item *item, const 
     return GZ_OK;
 }
 
-/* Reads which record and field a correction changes, and the new value. t->kind stays NULL if the
- * correction names no field. */
-static enum gz_err read_correction(const struct correcting *c, struct correction_target *t,
-                                   struct buf *value)
+/* Reads which record and field a correction changes into *t, and the new value into *value. t->kind
+ * stays NULL if the correction names no field. */
+static enum gz_err read_correction_target_and_value(const struct correcting  *c,
+                                                    struct correction_target *t, struct buf *value)
 {
     DEFER(wiped_buf_fini) struct buf called = {0};
     TRY(append_item_field_text(c->item, "field", &called));
@@ -54,12 +54,12 @@ static const char *why_not_correctable(const struct kind *kind, const struct kin
     return NULL;
 }
 
-bool corrected_field_is_correctable(const struct kind *kind, const struct kind_field *f)
+bool record_field_is_correctable(const struct kind *kind, const struct kind_field *f)
 {
     return why_not_correctable(kind, f) == NULL;
 }
 
-/* --- checks and hints ------------------------------------------------------------------------- */
+/* --- validating a correction, with hints for the user ----------------------------------------- */
 
 static void append_hint(char hint[INTAKE_HINT_SIZE], struct bytes text)
 {
@@ -86,8 +86,9 @@ static void list_correctable_fields(const struct kind *kind, char hint[INTAKE_HI
     }
 }
 
-static enum gz_err check_value(const struct kind_field *f, struct bytes text, struct time now,
-                               enum corrected_field *out, char hint[INTAKE_HINT_SIZE])
+static enum gz_err validate_corrected_value(const struct kind_field *f, struct bytes text,
+                                            struct time now, enum corrected_field *out,
+                                            char hint[INTAKE_HINT_SIZE])
 {
     DEFER(wiped_buf_fini) struct buf memory = {0};
     struct field_value               made;
@@ -102,8 +103,8 @@ static enum gz_err check_value(const struct kind_field *f, struct bytes text, st
     return GZ_OK;
 }
 
-/* The limits for correcting a value that robots collected, since no record type defines a field for
- * it. */
+/* The field definition used to validate a correction of data that robots collected. No record type
+ * defines fields for such data. */
 static const struct kind_field collected_field = {
     .label = {(const uint8_t *)"内容", sizeof "内容" - 1}, .type = FIELD_TEXT, .max = 500};
 
@@ -112,14 +113,14 @@ static enum gz_err check_robot_data_correction(const struct correcting        *c
                                                struct bytes value, enum corrected_field *out,
                                                char hint[INTAKE_HINT_SIZE])
 {
-    DEFER(json_unref) json_t                                    *collected = NULL;
-    DEFER(collected_correction_fini) struct collected_correction read = {0};
+    DEFER(json_unref) json_t                                              *collected = NULL;
+    DEFER(collected_data_correction_fini) struct collected_data_correction read = {0};
     TRY(collected_data_load(c->bank, c->db, t->record.matter_id, &collected));
-    const enum gz_err e = collected_correction_read(json_object_get(collected, "cards"),
-                                                    buf_bytes(&t->called), value, &read, hint);
-    *out = e == GZ_MALFORMED ? CORRECTED_FIELD_VALUE
-           : read.is_one     ? CORRECTED_FIELD_FITS
-                             : CORRECTED_FIELD_UNKNOWN;
+    const enum gz_err e = collected_data_parse_correction(
+        json_object_get(collected, "cards"), buf_bytes(&t->called), value, &read, hint);
+    *out = e == GZ_MALFORMED       ? CORRECTED_FIELD_VALUE
+           : read.has_unique_party ? CORRECTED_FIELD_FITS
+                                   : CORRECTED_FIELD_UNKNOWN;
     return GZ_OK;
 }
 
@@ -129,12 +130,12 @@ enum gz_err corrected_field_check(const struct correcting *c, struct time now,
     DEFER(correction_target_fini) struct correction_target t = {0};
     DEFER(wiped_buf_fini) struct buf                       value = {0};
     *out = CORRECTED_FIELD_FITS;
-    TRY(read_correction(c, &t, &value));
+    TRY(read_correction_target_and_value(c, &t, &value));
     if (t.kind == NULL) return GZ_OK;
     if (t.field == NULL && strcmp(t.record.kind, COLLECTION_KIND) == 0) {
         TRY(check_robot_data_correction(c, &t, buf_bytes(&value), out, hint));
         if (*out != CORRECTED_FIELD_FITS || value.n == 0) return GZ_OK;
-        return check_value(&collected_field, buf_bytes(&value), now, out, hint);
+        return validate_corrected_value(&collected_field, buf_bytes(&value), now, out, hint);
     }
     if (t.field == NULL) {
         *out = CORRECTED_FIELD_UNKNOWN;
@@ -148,13 +149,14 @@ enum gz_err corrected_field_check(const struct correcting *c, struct time now,
     }
     const char *why = why_not_correctable(t.kind, t.field);
     if (why == NULL)
-        return value.n == 0 ? GZ_OK : check_value(t.field, buf_bytes(&value), now, out, hint);
+        return value.n == 0 ? GZ_OK
+                            : validate_corrected_value(t.field, buf_bytes(&value), now, out, hint);
     *out = CORRECTED_FIELD_FIXED;
     (void)snprintf(hint, INTAKE_HINT_SIZE, "%s", why);
     return GZ_OK;
 }
 
-/* --- normalising typed values ----------------------------------------------------------------- */
+/* --- normalising the new value that a correction gives ---------------------------------------- */
 
 void corrected_item_free(struct corrected_item **c)
 {
@@ -165,8 +167,8 @@ void corrected_item_free(struct corrected_item **c)
     *c = NULL;
 }
 
-static enum gz_err copy_item(const struct intake_item *item, struct bytes value,
-                             struct corrected_item **out)
+static enum gz_err copy_correction_with_value(const struct intake_item *item, struct bytes value,
+                                              struct corrected_item **out)
 {
     DEFER(corrected_item_free) struct corrected_item *c = calloc(1, sizeof *c);
     if (c == NULL) return GZ_MEMORY;
@@ -190,18 +192,18 @@ enum gz_err corrected_item_read(const struct correcting *c, struct corrected_ite
     DEFER(wiped_buf_fini) struct buf                       value = {0}, room = {0};
     struct conversion                                      conversion = {0};
     struct bytes                                           text = {0};
-    enum cell_defect                                       what;
+    enum cell_defect                                       defect;
     if (!c->item->is_typed) return GZ_OK;
-    TRY(read_correction(c, &t, &value));
+    TRY(read_correction_target_and_value(c, &t, &value));
     if (t.field == NULL || why_not_correctable(t.kind, t.field) != NULL || value.n == 0)
         return GZ_OK;
     TRY(buf_reserve(&room, 4 * value.n + CONVERSION_ROOM));
     struct arena arena = {.p = room.p, .cap = room.cap};
-    typed_cell_set_conversion(t.field, &conversion);
-    TRY(conversion_apply(&conversion, buf_bytes(&value), &arena, &text, &what));
+    typed_cell_configure_conversion(t.field, &conversion);
+    TRY(conversion_apply(&conversion, buf_bytes(&value), &arena, &text, &defect));
     /* An unparsable value is left unchanged, and corrected_field_check reports it. */
-    if (what != CELL_NONE || text.n == 0 || bytes_eq(text, buf_bytes(&value))) return GZ_OK;
-    return copy_item(c->item, text, out);
+    if (defect != CELL_NONE || text.n == 0 || bytes_eq(text, buf_bytes(&value))) return GZ_OK;
+    return copy_correction_with_value(c->item, text, out);
 }
 
 const char *corrected_field_code(enum corrected_field c)

@@ -9,7 +9,7 @@
 enum corrected_field {
     CORRECTED_FIELD_FITS, /* The correction is valid, or names no field. */
     CORRECTED_FIELD_UNKNOWN,
-    /* Not correctable: a derived field, an original, or a link to another record or loan. */
+    /* Not correctable: a derived field, an attached file, or a link to another record or loan. */
     CORRECTED_FIELD_FIXED,
     CORRECTED_FIELD_VALUE,
 };
@@ -21,16 +21,16 @@ struct correcting {
     int64_t                   record_id;
 };
 /* Returns whether this field can be corrected. */
-bool        corrected_field_is_correctable(const struct kind *kind, const struct kind_field *f);
-/* Checks the correction's field and value. Time values are checked against `now`. Unless the result
- * is CORRECTED_FIELD_FITS, `hint` says what to do. */
+bool        record_field_is_correctable(const struct kind *kind, const struct kind_field *f);
+/* Validates the field that a correction names and its new value. A time value is validated against
+ * `now`. If the correction is invalid, `hint` tells the user how to fix it. */
 enum gz_err corrected_field_check(const struct correcting *c, struct time now,
                                   enum corrected_field *out, char hint[INTAKE_HINT_SIZE]);
 /* A copy of an incoming correction, with its typed value normalised for the corrected field: 1,200
  * becomes 1200.00. */
 struct corrected_item {
-    /* The copied correction. Only its array of values is its own; all else is borrowed from the
-     * original. */
+    /* A copy of the incoming correction. It owns only its array of values; its other members point
+     * into the incoming correction. */
     struct intake_item   item;
     struct buf           json;
     struct intake_value *values;

@@ -52,15 +52,17 @@ static enum gz_err append_corrected_field_name(const struct bank *bank, struct d
     return GZ_OK;
 }
 
-/* If t->record is itself a correction, finds out whether the new correction really aims at the
- * record that t->record corrected. That is so if the new correction names the field "value", the
- * field that was corrected before, or a field that corrections do not have. *behind receives that
- * record's ID, or 0 if a field of the earlier correction itself, such as its reason, is meant. */
-static enum gz_err follow_correction_link(const struct bank *bank, struct db *db,
-                                          struct correction_target *t, int64_t *behind)
+/* Resolves a new correction whose target, t->record, is itself an earlier correction. If the new
+ * one means to change the original data again, *earlier_record_id receives the ID of the record
+ * that the earlier one corrected. That is assumed if it names the field "value", the field
+ * corrected earlier, or a field that corrections do not have. If it names another field of the
+ * earlier correction, such as its reason, the ID is 0. */
+static enum gz_err find_earlier_correction_target(const struct bank *bank, struct db *db,
+                                                  struct correction_target *t,
+                                                  int64_t                  *earlier_record_id)
 {
     DEFER(wiped_buf_fini) struct buf earlier = {0};
-    *behind = 0;
+    *earlier_record_id = 0;
     if (strcmp(t->record.kind, CORRECTION_KIND) != 0) return GZ_OK;
     TRY(append_corrected_field_name(bank, db, t->record.id, &earlier));
     if (t->field != NULL && bytes_eq(t->field->name, BYTES_LIT("value"))) {
@@ -68,20 +70,20 @@ static enum gz_err follow_correction_link(const struct bank *bank, struct db *db
         TRY(buf_add(&t->called, buf_bytes(&earlier)));
     } else if (t->field != NULL && !bytes_eq(buf_bytes(&t->called), buf_bytes(&earlier)))
         return GZ_OK;
-    const enum gz_err e = correction_get(db, t->record.id, behind);
+    const enum gz_err e = correction_get(db, t->record.id, earlier_record_id);
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
 enum gz_err correction_target_find(const struct bank *bank, struct db *db, int64_t record_id,
-                                   struct bytes called, struct correction_target *out)
+                                   struct bytes field_name, struct correction_target *out)
 {
     DEFER(correction_target_fini) struct correction_target t = {0};
-    TRY(buf_add(&t.called, called));
+    TRY(buf_add(&t.called, field_name));
     while (record_id != 0) { /* Terminates, because each correction targets an earlier record. */
         TRY(record_get_head(db, record_id, &t.record));
         t.kind = catalog_kind(bank->catalog, bytes_str(t.record.kind));
         t.field = field_by_name_or_label(t.kind, buf_bytes(&t.called));
-        TRY(follow_correction_link(bank, db, &t, &record_id));
+        TRY(find_earlier_correction_target(bank, db, &t, &record_id));
     }
     *out = t;
     t.called = (struct buf){0};

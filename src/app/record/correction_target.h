@@ -7,7 +7,7 @@
 #define CORRECTION_KIND "evidence.correction"
 
 struct correction_target {
-    /* The corrected record. Only the members that record_get_head loads are filled. */
+    /* The corrected record. Only its metadata is filled, as by record_get_head. */
     struct record            record;
     /* The corrected record's type. NULL: that type is no longer defined. */
     const struct kind       *kind;
@@ -19,10 +19,10 @@ struct correction_target {
 void correction_target_fini(struct correction_target *t);
 
 /* Finds the original record and field that a new correction changes, given the record and the field
- * name (`called`) that it states. Call it inside the key gate (the lock that keeps encryption keys
+ * name that the correction states. Call it inside the key gate (the lock that keeps encryption keys
  * from being replaced). */
 enum gz_err correction_target_find(const struct bank *bank, struct db *db, int64_t record_id,
-                                   struct bytes called, struct correction_target *out);
+                                   struct bytes field_name, struct correction_target *out);
 /* Finds the original record and field that a recorded correction changes. GZ_MISSING: the record
  * corrects nothing. */
 enum gz_err correction_target_of(const struct bank *bank, struct db *db, int64_t correction_id,

@@ -16,21 +16,21 @@ enum { ARENA_ROOM = 1024 };
 
 static const struct bytes carried_at = BYTES_LIT("collected_at");
 
-/* --- the item with the recorded notation of its values ---------------------------------------- */
+/* --- rewriting an incoming item's values in the existing record's notation -------------------- */
 
 /* A copy of an incoming item, for comparison with an existing record. Each value that differs from
  * the record's only in notation is replaced by the record's value. */
-struct normalised_item {
+struct normalised_incoming_record {
     struct record_parts parts;
     struct buf          memory;
     /* Each field's JSON value in the existing record, or empty. */
     struct bytes        recorded[CATALOG_FIELDS_MAX];
     /* The existing record's values, normalised by the current version's rules. */
-    struct bytes        today[CATALOG_FIELDS_MAX];
+    struct bytes        renormalised[CATALOG_FIELDS_MAX];
     struct intake_value values[CATALOG_FIELDS_MAX];
     struct intake_item  item;
 };
-static void normalised_item_free(struct normalised_item **r)
+static void normalised_incoming_record_free(struct normalised_incoming_record **r)
 {
     if (*r == NULL) return;
     record_parts_fini(&(*r)->parts);
@@ -39,10 +39,11 @@ static void normalised_item_free(struct normalised_item **r)
     *r = NULL;
 }
 
-/* Collects the existing record's values. Records of earlier versions may contain obsolete or
- * look-alike code points, so r->today gets a copy with the usual characters. */
-static enum gz_err collect_recorded_values(struct normalised_item *r, const struct kind *kind,
-                                           struct bytes lines, struct arena *arena)
+/* Reads the field values of the existing record into r->recorded. Older records may contain
+ * obsolete or look-alike Unicode characters, so r->renormalised gets a copy with the usual ones. */
+static enum gz_err collect_recorded_values(struct normalised_incoming_record *r,
+                                           const struct kind *kind, struct bytes lines,
+                                           struct arena *arena)
 {
     struct bytes      line;
     struct disclosure d;
@@ -52,8 +53,8 @@ static enum gz_err collect_recorded_values(struct normalised_item *r, const stru
         if (e != GZ_OK) return e == GZ_MALFORMED ? GZ_CORRUPT : e;
         const size_t i = kind_find(kind, d.name);
         if (i == kind->fields_n) continue;
-        r->recorded[i] = r->today[i] = d.value;
-        TRY(twin_character_replace(&r->today[i], arena));
+        r->recorded[i] = r->renormalised[i] = d.value;
+        TRY(twin_character_replace(&r->renormalised[i], arena));
     }
     return GZ_OK;
 }
@@ -67,28 +68,29 @@ static bool is_same_instant(struct bytes a, struct bytes b)
 
 /* Normalises a recorded value by the current rules for typed cells, since it may have been recorded
  * verbatim: 周 梅 becomes 周梅. *out is empty for a placeholder such as "-". */
-static enum gz_err read_again(const struct kind_field *f, struct bytes json, struct buf *out)
+static enum gz_err renormalise_recorded_value(const struct kind_field *f, struct bytes json,
+                                              struct buf *out)
 {
     DEFER(wiped_buf_fini) struct buf plain = {0}, room = {0};
     struct conversion                c = {0};
-    enum cell_defect                 what;
+    enum cell_defect                 defect;
     struct bytes                     text;
     TRY(plain_text_add(json, &plain));
     TRY(buf_reserve(&room, 4 * plain.n + CONVERSION_ROOM));
     struct arena arena = {.p = room.p, .cap = room.cap};
-    typed_cell_set_conversion(f, &c);
-    TRY(conversion_apply(&c, buf_bytes(&plain), &arena, &text, &what));
-    return buf_add(out, what == CELL_NONE ? text : buf_bytes(&plain));
+    typed_cell_configure_conversion(f, &c);
+    TRY(conversion_apply(&c, buf_bytes(&plain), &arena, &text, &defect));
+    return buf_add(out, defect == CELL_NONE ? text : buf_bytes(&plain));
 }
 
-/* Compares a recorded text with a new one after normalising it. Numbers may also differ in case,
- * width or punctuation. */
+/* Compares a recorded text with an incoming one after normalisation. Identifying numbers may also
+ * differ in letter case, character width or punctuation. */
 static enum gz_err are_texts_equivalent(const struct kind_field *f, struct bytes recorded,
-                                        struct bytes now, bool *same)
+                                        struct bytes incoming, bool *same)
 {
     DEFER(wiped_buf_fini) struct buf before = {0}, today = {0}, a = {0}, b = {0};
-    TRY(read_again(f, recorded, &before));
-    if (now.n > 0) TRY(plain_text_add(now, &today));
+    TRY(renormalise_recorded_value(f, recorded, &before));
+    if (incoming.n > 0) TRY(plain_text_add(incoming, &today));
     *same = bytes_eq(buf_bytes(&before), buf_bytes(&today));
     if (*same || !typed_cell_is_identifier(f)) return GZ_OK;
     TRY(folded_number_add(buf_bytes(&before), &a));
@@ -97,30 +99,31 @@ static enum gz_err are_texts_equivalent(const struct kind_field *f, struct bytes
     return GZ_OK;
 }
 
-/* Compares a field's recorded value with the incoming value `now`, which is empty if the incoming
- * item lacks the field. */
+/* Returns in *same whether a field's recorded value equals the incoming one, which is empty if the
+ * incoming item lacks the field. */
 static enum gz_err is_same_value(const struct kind_field *f, struct bytes recorded,
-                                 struct bytes now, bool *same)
+                                 struct bytes incoming, bool *same)
 {
-    *same = bytes_eq(recorded, now) || (f->type == FIELD_TIME && is_same_instant(recorded, now));
+    *same = bytes_eq(recorded, incoming) ||
+            (f->type == FIELD_TIME && is_same_instant(recorded, incoming));
     return *same || f->type != FIELD_TEXT || recorded.n == 0
                ? GZ_OK
-               : are_texts_equivalent(f, recorded, now, same);
+               : are_texts_equivalent(f, recorded, incoming, same);
 }
 
-static enum gz_err substitute_equal_values(struct normalised_item   *r,
-                                           const struct intake_item *item)
+static enum gz_err replace_equivalent_item_values(struct normalised_incoming_record *r,
+                                                  const struct intake_item          *item)
 {
     const struct kind *kind = item->kind;
     size_t             n = 0;
     for (size_t i = 0, at = 0; i < kind->fields_n; i++) {
-        const bool has = at < item->values_n && item->values[at].field == &kind->fields[i];
+        const bool has_value = at < item->values_n && item->values[at].field == &kind->fields[i];
         const bool is_carried = bytes_eq(kind->fields[i].name, carried_at);
-        const struct intake_value *v = has ? &item->values[at++] : NULL;
+        const struct intake_value *v = has_value ? &item->values[at++] : NULL;
         const struct bytes         now = v == NULL ? (struct bytes){0} : v->json;
         bool                       same = is_carried;
         if (kind->fields[i].derived && v == NULL) continue;
-        if (!same) TRY(is_same_value(&kind->fields[i], r->today[i], now, &same));
+        if (!same) TRY(is_same_value(&kind->fields[i], r->renormalised[i], now, &same));
         if (same ? r->recorded[i].n == 0 : v == NULL) continue;
         r->values[n] = v != NULL ? *v : (struct intake_value){.field = &kind->fields[i]};
         if (same) r->values[n].json = r->recorded[i];
@@ -132,10 +135,12 @@ static enum gz_err substitute_equal_values(struct normalised_item   *r,
     return GZ_OK;
 }
 
-static enum gz_err normalise_to_recorded(const struct event_search *s, const struct record *old,
-                                         struct normalised_item **out)
+static enum gz_err rewrite_item_in_recorded_notation(const struct event_search          *s,
+                                                     const struct record                *old,
+                                                     struct normalised_incoming_record **out)
 {
-    DEFER(normalised_item_free) struct normalised_item *r = calloc(1, sizeof *r);
+    DEFER(normalised_incoming_record_free)
+    struct normalised_incoming_record *r = calloc(1, sizeof *r);
     if (r == NULL) return GZ_MEMORY;
     TRY(record_parts_unseal(s->db, old, &s->matter->keys, &r->parts));
     const size_t room =
@@ -144,48 +149,49 @@ static enum gz_err normalise_to_recorded(const struct event_search *s, const str
     struct arena arena = {.p = r->memory.p, .cap = room};
     for (size_t i = 0; i < SIDES; i++)
         TRY(collect_recorded_values(r, s->item->kind, buf_bytes(&r->parts.plain[i]), &arena));
-    TRY(substitute_equal_values(r, s->item));
+    TRY(replace_equivalent_item_values(r, s->item));
     *out = r;
     r = NULL;
     return GZ_OK;
 }
 
-/* --- comparing -------------------------------------------------------------------------------- */
+/* --- comparing an incoming item with an existing record --------------------------------------- */
 
 /* Checks whether `item` has the same content as the record `old`. `item` is the incoming item, or a
  * copy of it whose values use the notation of `old`. */
-static enum gz_err compare_content(const struct event_search *s, const struct intake_item *item,
-                                   const struct record *old, struct event *event,
-                                   enum event_answer *known)
+static enum gz_err compare_item_content_with_record(const struct event_search *s,
+                                                    const struct intake_item  *item,
+                                                    const struct record *old, struct event *event,
+                                                    enum event_answer *match)
 {
     const struct matter_keys *keys = &s->matter->keys;
     int64_t                   same;
-    *known = EVENT_IS_OTHER;
+    *match = EVENT_IS_OTHER;
     if (keys->has_identity) {
         TRY(event_digest(item, s->made, &keys->key[SIDE_IDENTITY], event->content));
-        TRY(event_find(s->db, event, known, &same));
+        TRY(event_find(s->db, event, match, &same));
     }
-    if (*known != EVENT_IS_OTHER || old->has_identity) return GZ_OK;
+    if (*match != EVENT_IS_OTHER || old->has_identity) return GZ_OK;
     TRY(event_digest_of_old(s->bank, item, s->made, event->content));
-    return event_find(s->db, event, known, &same);
+    return event_find(s->db, event, match, &same);
 }
 
-/* Compares the incoming item with the record that has the same event number. A record of another
- * matter (usually another loan) always counts as different content. */
+/* Compares an incoming item with the stored record that has the same event number. If that record
+ * belongs to another group of records (usually another loan), they count as different. */
 static enum gz_err compare_item_with_record(const struct event_search *s, int64_t record_id,
-                                            struct event *event, enum event_answer *known)
+                                            struct event *event, enum event_answer *match)
 {
-    DEFER(record_fini) struct record                    old = {0};
-    DEFER(normalised_item_free) struct normalised_item *again = NULL;
-    *known = EVENT_IS_OTHER;
+    DEFER(record_fini) struct record                                          old = {0};
+    DEFER(normalised_incoming_record_free) struct normalised_incoming_record *again = NULL;
+    *match = EVENT_IS_OTHER;
     if (!s->matter->choice.is_stored) return GZ_OK;
     TRY(record_get_id(s->db, record_id, &old));
     if (old.matter_id != s->matter->matter.id) return GZ_OK;
-    TRY(compare_content(s, s->item, &old, event, known));
-    if (*known != EVENT_IS_OTHER || !bytes_eq(s->item->kind->name, bytes_str(old.kind)))
+    TRY(compare_item_content_with_record(s, s->item, &old, event, match));
+    if (*match != EVENT_IS_OTHER || !bytes_eq(s->item->kind->name, bytes_str(old.kind)))
         return GZ_OK;
-    TRY(normalise_to_recorded(s, &old, &again));
-    return compare_content(s, &again->item, &old, event, known);
+    TRY(rewrite_item_in_recorded_notation(s, &old, &again));
+    return compare_item_content_with_record(s, &again->item, &old, event, match);
 }
 
 enum gz_err event_recognise(const struct event_search *s, enum event_answer *known,

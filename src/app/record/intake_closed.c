@@ -2,7 +2,7 @@
 
 static _Atomic bool has_service_ended;
 
-void intake_close_permanently(void)
+void stop_accepting_records_permanently(void)
 {
     has_service_ended = true;
 }

@@ -3,10 +3,11 @@
 #include "app/record/matter_keys.h"
 #include "store/evidence/matter.h"
 
-/* Prefers the loan's key for identifying data, if the loan has one, because texts such as a suit
- * name all parties. */
-static enum gz_err key_of_loan(const struct bank *bank, struct db *db, int64_t matter_id,
-                               struct matter_keys *keys, const struct vault_key **out)
+/* Gets the key that encrypts texts about a loan. It prefers the loan's key for identifying data, if
+ * there is one, because texts such as a suit name all parties. */
+static enum gz_err get_loan_encryption_key(const struct bank *bank, struct db *db,
+                                           int64_t matter_id, struct matter_keys *keys,
+                                           const struct vault_key **out)
 {
     struct matter m;
     TRY(matter_get_id(db, matter_id, &m));
@@ -18,20 +19,20 @@ static enum gz_err key_of_loan(const struct bank *bank, struct db *db, int64_t m
 }
 
 enum gz_err loan_text_encrypt(const struct bank *bank, struct db *db, int64_t matter_id,
-                              struct bytes about, struct bytes text, struct buf *sealed)
+                              struct bytes text_type, struct bytes text, struct buf *ciphertext)
 {
     DEFER(matter_keys_fini) struct matter_keys keys = {0};
     const struct vault_key                    *key;
-    TRY(key_of_loan(bank, db, matter_id, &keys, &key));
-    return vault_seal(key, about, text, sealed);
+    TRY(get_loan_encryption_key(bank, db, matter_id, &keys, &key));
+    return vault_seal(key, text_type, text, ciphertext);
 }
 
 enum gz_err loan_text_decrypt(const struct bank *bank, struct db *db, int64_t matter_id,
-                              struct bytes about, struct bytes sealed, struct buf *text)
+                              struct bytes text_type, struct bytes ciphertext, struct buf *text)
 {
     DEFER(matter_keys_fini) struct matter_keys keys = {0};
     const struct vault_key                    *key;
-    TRY(key_of_loan(bank, db, matter_id, &keys, &key));
-    const enum gz_err e = vault_unseal(key, about, sealed, text);
+    TRY(get_loan_encryption_key(bank, db, matter_id, &keys, &key));
+    const enum gz_err e = vault_unseal(key, text_type, ciphertext, text);
     return e == GZ_MISMATCH ? GZ_CORRUPT : e;
 }

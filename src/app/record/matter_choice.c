@@ -16,50 +16,52 @@ struct bytes matter_choice_number(const struct intake_item *item)
 }
 
 /* Appends the item's contract number, or else the sender's own reference for the loan. */
-static enum gz_err add_number(const struct intake_item *item, struct buf *out)
+static enum gz_err append_contract_number(const struct intake_item *item, struct buf *out)
 {
     const struct bytes json = matter_choice_number(item);
     return json.n > 0 ? plain_text_add(json, out) : buf_add(out, item->matter);
 }
 
-static enum gz_err find_matter_by_contract_number(const struct bank *bank, struct db *db,
-                                                  const struct intake_item *item,
-                                                  struct matter_choice *c, struct matter *out)
+static enum gz_err find_loan_by_contract_number(const struct bank *bank, struct db *db,
+                                                const struct intake_item *item,
+                                                struct matter_choice *c, struct matter *out)
 {
-    DEFER(buf_fini) struct buf number = {0};
-    struct loan_name           known;
-    TRY(add_number(item, &number));
-    TRY(loan_number_hash(bank, buf_bytes(&number), &c->name));
+    DEFER(buf_fini) struct buf       number = {0};
+    struct contract_number_index_row known;
+    TRY(append_contract_number(item, &number));
+    TRY(contract_number_compute_hashes(bank, buf_bytes(&number), &c->name));
     c->has_name = true;
-    const enum gz_err e = loan_name_get_by_number_hash(db, c->name.folded, &known);
-    if (e == GZ_MISSING) return loan_number_find_unindexed(bank, db, buf_bytes(&number), out);
+    const enum gz_err e = contract_number_index_get(db, c->name.normalised_hash, &known);
+    if (e == GZ_MISSING)
+        return loan_find_by_unindexed_contract_no(bank, db, buf_bytes(&number), out);
     TRY(e);
-    c->doubts.is_other_typing = known.typed != c->name.typed;
+    c->doubts.is_other_typing = known.original_hash_prefix != c->name.original_hash_prefix;
     return matter_get_id(db, known.matter_id, out);
 }
 
-/* Warns if a similar contract number exists, but only for a loan without a contract. loan_id is 0
- * if the item starts a new loan. */
-static enum gz_err warn_of_similar_number(const struct bank *bank, struct db *db,
-                                          const struct intake_item *item, int64_t loan_id,
-                                          struct matter_choice *c)
+/* Warns of a possible typo if the item's loan has no recorded contract and another loan has a
+ * similar contract number. loan_id is 0 if the item starts a new loan. */
+static enum gz_err warn_of_similar_contract_number(const struct bank *bank, struct db *db,
+                                                   const struct intake_item *item, int64_t loan_id,
+                                                   struct matter_choice *c)
 {
     DEFER(buf_fini) struct buf number = {0};
     int64_t                    id;
     enum gz_err                e = loan_id == 0 ? GZ_MISSING : search_contract(db, loan_id, &id);
     if (e != GZ_MISSING) return e;
     if (!c->has_name) {
-        TRY(add_number(item, &number));
-        TRY(loan_number_hash(bank, buf_bytes(&number), &c->name));
+        TRY(append_contract_number(item, &number));
+        TRY(contract_number_compute_hashes(bank, buf_bytes(&number), &c->name));
     }
-    e = loan_name_find_similar_number(db, &c->name, &id);
+    e = contract_number_index_find_similar(db, &c->name, &id);
     c->doubts.is_alike = e == GZ_OK;
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-/* --- a loan of several matters ---------------------------------------------------------------- */
+/* --- choosing among several record groups (matters) of one loan ------------------------------- */
 
-static enum gz_err find_event(struct db *db, struct bytes source, struct bytes number, int64_t *id)
+static enum gz_err find_record_by_event_number(struct db *db, struct bytes source,
+                                               struct bytes number, int64_t *id)
 {
     enum event_answer known;
     if (number.n == 0) return GZ_MISSING;
@@ -69,28 +71,29 @@ static enum gz_err find_event(struct db *db, struct bytes source, struct bytes n
 
 /* Finds the record that the item repeats, corrects or annotates, or that it may repeat under an
  * event number without its leading zeros. GZ_MISSING: there is none. */
-static enum gz_err find_related_record(struct db *db, const struct intake_item *item, int64_t *id)
+static enum gz_err find_record_item_refers_to(struct db *db, const struct intake_item *item,
+                                              int64_t *id)
 {
     const struct event own = {.source = item->source, .number = item->event_number};
     char               with_zeros[EVENT_NUMBER_MAX + 1];
-    enum gz_err        e = find_event(db, item->source, item->event_number, id);
-    if (e == GZ_MISSING) e = find_event(db, item->source, item->corrects, id);
+    enum gz_err        e = find_record_by_event_number(db, item->source, item->event_number, id);
+    if (e == GZ_MISSING) e = find_record_by_event_number(db, item->source, item->corrects, id);
     if (e == GZ_MISSING) e = annotation_target_find(db, item, id);
     if (e != GZ_MISSING) return e;
     TRY(event_find_zeros(db, &own, 0, with_zeros));
-    return find_event(db, item->source, bytes_str(with_zeros), id);
+    return find_record_by_event_number(db, item->source, bytes_str(with_zeros), id);
 }
 
 /* Chooses among the several matters (separately encrypted groups of records) of one loan. A repeat,
  * correction or annotation joins the record that it refers to, because it needs that record's keys.
  * An item about a consent stays with the earlier consents from its source system. Everything else
  * goes into the loan's main matter. */
-static enum gz_err choose_among_matters_of_loan(struct db *db, const struct intake_item *item,
-                                                int64_t loan_id, struct matter *found)
+static enum gz_err choose_record_group_of_loan(struct db *db, const struct intake_item *item,
+                                               int64_t loan_id, struct matter *found)
 {
     struct record     related;
     int64_t           id = 0, its_loan = 0;
-    const enum gz_err e = find_related_record(db, item, &id);
+    const enum gz_err e = find_record_item_refers_to(db, item, &id);
     if (e != GZ_OK && e != GZ_MISSING) return e;
     if (e == GZ_OK) {
         TRY(record_get_head(db, id, &related));
@@ -100,10 +103,10 @@ static enum gz_err choose_among_matters_of_loan(struct db *db, const struct inta
     return consent_concerns(item) ? GZ_OK : matter_get_id(db, loan_id, found);
 }
 
-/* Finds a loan by its internal ID (handle). The bank's own records name their loan this way: its
- * counts of a loan's records, and the steps of a complaint or compensation. */
-static enum gz_err find_matter_by_handle(struct db *db, const struct intake_item *item,
-                                         struct matter *out)
+/* Finds a loan by its internal ID (handle). Only two kinds of records that this program creates
+ * refer to a loan in this way: loan.tally and operation.step. */
+static enum gz_err find_loan_by_internal_id(struct db *db, const struct intake_item *item,
+                                            struct matter *out)
 {
     int64_t id;
     if (!item->is_typed || (!bytes_eq(item->kind->name, BYTES_LIT("operation.step")) &&
@@ -116,18 +119,18 @@ static enum gz_err find_matter_by_handle(struct db *db, const struct intake_item
 enum gz_err matter_choose(const struct bank *bank, struct db *db, const struct intake_item *item,
                           struct matter_choice *out, struct matter *matter)
 {
-    const bool         is_of_loan = loan_number_applies_to_kind(item->kind);
+    const bool         is_of_loan = record_kind_belongs_to_loan(item->kind);
     struct joined_loan loan = {0};
     *out = (struct matter_choice){0};
     TRY(lookup_hash_matter(bank, item->source, item->matter, out->reference));
-    enum gz_err e = find_matter_by_handle(db, item, matter);
+    enum gz_err e = find_loan_by_internal_id(db, item, matter);
     if (e == GZ_MISSING) e = matter_get(db, out->reference, matter);
     if (e == GZ_MISSING && is_of_loan)
-        e = find_matter_by_contract_number(bank, db, item, out, matter);
+        e = find_loan_by_contract_number(bank, db, item, out, matter);
     if (e != GZ_OK && e != GZ_MISSING) return e;
     out->is_stored = e == GZ_OK;
     if (out->is_stored) TRY(joined_matter_get(db, matter->id, &loan));
     out->is_parted = loan.joined_size > 0;
-    if (out->is_parted) TRY(choose_among_matters_of_loan(db, item, loan.id, matter));
-    return is_of_loan ? warn_of_similar_number(bank, db, item, loan.id, out) : GZ_OK;
+    if (out->is_parted) TRY(choose_record_group_of_loan(db, item, loan.id, matter));
+    return is_of_loan ? warn_of_similar_contract_number(bank, db, item, loan.id, out) : GZ_OK;
 }

@@ -28,11 +28,11 @@ app_sources += files(
   'record_draft.c',
   'record_parts.c',
   'record_pipeline.c',
-  'record_value.c',
+  'read_record_field.c',
   'restored_backup.c',
   'retention.c',
   'running_contract.c',
   'seal_originals.c',
-  'staged_files.c',
+  'pre_transaction_file_staging.c',
   'stored_only.c',
 )

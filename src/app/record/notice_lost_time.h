@@ -1,13 +1,14 @@
-/* Detects that the database was restored from an earlier copy: the log then holds submissions that
- * the database does not know. */
+/* Detects that the database was restored from an older backup. In that case the evidence log holds
+ * submissions by this bank that the database lacks. */
 #pragma once
 #include "app/bank.h"
-#include "store/evidence/lost_time.h"
+#include "store/evidence/data_gap_after_restore.h"
 
-/* Checks whether the log holds submissions that the database lacks. If so, stores this gap and
- * raises an alarm, only once until those submissions are imported (import_submissions.h). GZ_BUSY:
+/* Checks whether the evidence log holds submissions that the database lacks, as after a restore. If
+ * so, stores the gap and raises one alarm until they are imported (import_submissions.h). GZ_BUSY:
  * the log is still asking the courts for its size, so a gap cannot be detected yet. */
 enum gz_err lost_time_notice(const struct bank *bank, struct db *db);
-/* Records that the submissions which a restored database lacked have been imported from the log.
- * `submissions` is their number, and `lost` counts the items that are permanently lost. */
+/* Records that the submissions missing after a database restore have now been imported from the
+ * evidence log. `submissions` is how many were imported, and `lost` is the number of items that are
+ * permanently lost. */
 enum gz_err lost_time_end(struct db *db, uint64_t submissions, uint64_t lost);

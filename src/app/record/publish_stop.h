@@ -1,5 +1,5 @@
-/* Explains why publishing is stopped until a person acts. Users see this text instead of "try
- * later". */
+/* Explains to users why the publication of records on the chain has stopped, when it will not
+ * resume until a person acts. */
 #pragma once
 #include "app/bank.h"
 #include "store/db/db.h"

@@ -4,16 +4,16 @@
 #include "litigation/loan_chain.h"
 #include "store/evidence/search.h"
 
-struct retention_walk {
+struct retention_accumulator {
     const struct catalog *catalog;
     struct retention      found;
     int64_t               last_id;
 };
 
-static enum gz_err extend_retention(void *ctx, const struct record *r)
+static enum gz_err extend_retention_for_record(void *ctx, const struct record *r)
 {
-    struct retention_walk *w = ctx;
-    const struct kind     *kind = catalog_kind(w->catalog, bytes_str(r->kind));
+    struct retention_accumulator *w = ctx;
+    const struct kind            *kind = catalog_kind(w->catalog, bytes_str(r->kind));
     w->last_id = r->id;
     w->found.records++;
     w->found.is_unknown |= kind == NULL;
@@ -26,11 +26,11 @@ static enum gz_err extend_retention(void *ctx, const struct record *r)
 enum gz_err retention_of_loan(const struct bank *bank, struct db *db, int64_t loan_id,
                               struct retention *out)
 {
-    struct retention_walk w = {.catalog = bank->catalog};
-    size_t                before;
+    struct retention_accumulator w = {.catalog = bank->catalog};
+    size_t                       before;
     do {
         before = w.found.records;
-        TRY(search_by_loan(db, loan_id, w.last_id, extend_retention, &w));
+        TRY(search_by_loan(db, loan_id, w.last_id, extend_retention_for_record, &w));
     } while (w.found.records - before == SEARCH_PAGE);
     *out = w.found;
     out->last_day = date_in_beijing((struct time){.s = out->until_ms / 1000});

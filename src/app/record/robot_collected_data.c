@@ -5,19 +5,19 @@
 #include "app/record/loan_text_encryption.h"
 #include "base/heap_cleanup.h"
 #include "base/wiped_buf.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 
 #define ABOUT BYTES_LIT("robot.collection")
 
-static const char *const card_words[] = {
+static const char *const card_type_names[] = {
 #define COLLECTED_CARD_NAME(name, word) [name] = word,
     COLLECTED_CARDS(COLLECTED_CARD_NAME)
 #undef COLLECTED_CARD_NAME
 };
 
-const char *collected_card_type_name(enum collected_card_type card)
+const char *collected_item_type_name(enum collected_item_type type)
 {
-    return card_words[card];
+    return card_type_names[type];
 }
 
 enum gz_err collected_data_encrypt(const struct bank *bank, struct db *db, const json_t *collected,
@@ -25,8 +25,8 @@ enum gz_err collected_data_encrypt(const struct bank *bank, struct db *db, const
 {
     DEFER(free_secret_text) char *text = json_dumps(collected, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;
-    c->sealed.n = 0;
-    return loan_text_encrypt(bank, db, c->matter_id, ABOUT, bytes_str(text), &c->sealed);
+    c->encrypted_results.n = 0;
+    return loan_text_encrypt(bank, db, c->matter_id, ABOUT, bytes_str(text), &c->encrypted_results);
 }
 
 enum gz_err collected_data_decrypt(const struct bank *bank, struct db *db,
@@ -34,8 +34,8 @@ enum gz_err collected_data_decrypt(const struct bank *bank, struct db *db,
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     *collected = NULL;
-    if (c->sealed.n == 0) return GZ_OK;
-    TRY(loan_text_decrypt(bank, db, c->matter_id, ABOUT, buf_bytes(&c->sealed), &text));
+    if (c->encrypted_results.n == 0) return GZ_OK;
+    TRY(loan_text_decrypt(bank, db, c->matter_id, ABOUT, buf_bytes(&c->encrypted_results), &text));
     *collected = json_parse(buf_bytes(&text));
     return *collected == NULL ? GZ_CORRUPT : GZ_OK;
 }
@@ -50,21 +50,22 @@ enum gz_err collected_data_load(const struct bank *bank, struct db *db, int64_t 
     return collected_data_decrypt(bank, db, &c, collected);
 }
 
-const char *collected_card_value(const json_t *card, const char *name)
+const char *collected_item_get_value(const json_t *item, const char *field_name)
 {
-    const char *text = json_string_value(json_object_get(json_object_get(card, "values"), name));
+    const char *text =
+        json_string_value(json_object_get(json_object_get(item, "values"), field_name));
     return text == NULL ? "" : text;
 }
 
-bool collected_card_has_type(const json_t *card, enum collected_card_type about)
+bool collected_item_has_type(const json_t *item, enum collected_item_type type)
 {
-    const char *word = json_string_value(json_object_get(card, "about"));
-    return word != NULL && strcmp(word, card_words[about]) == 0;
+    const char *word = json_string_value(json_object_get(item, "about"));
+    return word != NULL && strcmp(word, card_type_names[type]) == 0;
 }
 
-const json_t *collected_first_card_of_type(const json_t *cards, enum collected_card_type about)
+const json_t *collected_first_item_of_type(const json_t *items, enum collected_item_type type)
 {
-    JSON_EACH(card, cards)
-        if (collected_card_has_type(card, about)) return card;
+    JSON_EACH(card, items)
+        if (collected_item_has_type(card, type)) return card;
     return NULL;
 }

@@ -19,9 +19,10 @@
 
 #include "app/bank.h"
 #include "store/db/db.h"
-#include "store/robot/robot_loan_data.h"
+#include "store/robot/robot_collected_loan_data.h"
 
-/* The card types: X(constant, name in JSON). */
+/* The types of item that robots collect (the elements of the JSON array "cards"). Each line is
+ * X(enum constant, name in JSON). */
 #define COLLECTED_CARDS(X)                                                                         \
     X(CARD_LOAN, "loan")           /* the loan and its borrower in a loan system */                \
     X(CARD_NOTE, "note")           /* a loan note (借据) */                                      \
@@ -30,24 +31,25 @@
     X(CARD_NOTICE, "notice")       /* a demand for payment (催收) */                             \
     X(CARD_CUSTOMER, "customer")   /* a person or firm in the customer system */                   \
     X(CARD_ADDRESS, "address")     /* one of the customer's addresses, with its date */            \
-    X(CARD_IDENTITY, "identity")   /* read from an identity card */                                \
-    X(CARD_LICENCE, "licence")     /* read from a business licence */                              \
+    X(CARD_IDENTITY, "identity")   /* a person's data, read by OCR from an identity card */        \
+    X(CARD_LICENCE, "licence")     /* a firm's data, read by OCR from a business licence */        \
     X(CARD_GUARANTEE, "guarantee") /* the contract's clause about a guarantor */
 
-enum collected_card_type {
+enum collected_item_type {
 #define COLLECTED_CARD_ENUM(name, word) name,
     COLLECTED_CARDS(COLLECTED_CARD_ENUM)
 #undef COLLECTED_CARD_ENUM
         COLLECTED_CARDS_N
 };
-/* Returns the card type's name in JSON, such as "loan". */
-const char *collected_card_type_name(enum collected_card_type card);
+/* Returns the JSON name of a type of collected item, such as "loan". */
+const char *collected_item_type_name(enum collected_item_type type);
 
-/* Encrypts the data that robots collected about a loan into c->sealed. c->matter_id must be set. */
+/* Encrypts the data that robots collected about a loan into c->encrypted_results. c->matter_id must
+ * be set. */
 enum gz_err collected_data_encrypt(const struct bank *bank, struct db *db, const json_t *collected,
                                    struct robot_loan_data *c);
-/* Decrypts the data that robots collected about a loan (c->sealed). *collected is a new reference,
- * or NULL if nothing was collected yet. */
+/* Decrypts the data that robots collected about a loan from c->encrypted_results. *collected is a
+ * new reference, or NULL if nothing was collected yet. */
 enum gz_err collected_data_decrypt(const struct bank *bank, struct db *db,
                                    const struct robot_loan_data *c, json_t **collected);
 /* Loads and decrypts the data that robots collected about a loan. *collected is a new reference, or
@@ -55,9 +57,9 @@ enum gz_err collected_data_decrypt(const struct bank *bank, struct db *db,
 enum gz_err collected_data_load(const struct bank *bank, struct db *db, int64_t matter_id,
                                 json_t **collected);
 
-/* Returns the value with this name, or "", from a card: the data that a robot read from one page
+/* Returns a field's value, or "", from a collected item: the data that a robot read from one page
  * about one subject. */
-const char   *collected_card_value(const json_t *card, const char *name);
-bool          collected_card_has_type(const json_t *card, enum collected_card_type about);
-/* Returns the first card (data that a robot read from one page) of this type, or NULL. */
-const json_t *collected_first_card_of_type(const json_t *cards, enum collected_card_type about);
+const char   *collected_item_get_value(const json_t *item, const char *field_name);
+bool          collected_item_has_type(const json_t *item, enum collected_item_type type);
+/* Returns the first item of this type among those that robots collected, or NULL. */
+const json_t *collected_first_item_of_type(const json_t *items, enum collected_item_type type);

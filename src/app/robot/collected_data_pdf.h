@@ -10,7 +10,7 @@
 struct collected_file {
     struct buf name, content; /* The file's name and content, which this struct owns. */
     /* A screenshot's ID, by which the collected data refers to it. 0: a downloaded file. */
-    int64_t    number;
+    int64_t    screenshot_id;
 };
 void collected_files_free(struct collected_file *list, size_t n);
 

@@ -11,13 +11,13 @@
 #include "base/heap_cleanup.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
 #include "store/evidence/search.h"
-#include "store/litigation/list_entry_cache.h"
+#include "store/litigation/loan_and_suit_list_cache.h"
 #include "store/robot/robot_access.h"
-#include "store/robot/robot_loan_data.h"
+#include "store/robot/robot_collected_loan_data.h"
 
 enum {
     ABOUT_SIZE = 128,
@@ -25,73 +25,77 @@ enum {
     DAY_MINUTES = 24 * 60,
 };
 
-/* --- a task's encrypted JSON ------------------------------------------------------------------ */
+/* --- encrypting and decrypting a robot task's JSON -------------------------------------------- */
 
-static const char *task_cipher_context(const struct robot_task *t, char out[ABOUT_SIZE])
+static const char *task_encryption_context(const struct robot_task *t, char out[ABOUT_SIZE])
 {
-    (void)snprintf(out, ABOUT_SIZE, "robot.task/%s/%lld", t->flow, (long long)t->created_ms);
+    (void)snprintf(out, ABOUT_SIZE, "robot.task/%s/%lld", t->script_name, (long long)t->created_ms);
     return out;
 }
 
 enum gz_err robot_task_decrypt(const struct robot_task_context *o, const struct robot_task *t,
-                               json_t **text)
+                               json_t **task_json)
 {
-    DEFER(wiped_buf_fini) struct buf said = {0};
+    DEFER(wiped_buf_fini) struct buf plaintext = {0};
     char                             about[ABOUT_SIZE];
-    TRY(loan_text_decrypt(o->bank, o->db, t->matter_id, bytes_str(task_cipher_context(t, about)),
-                          buf_bytes(&t->sealed), &said));
-    *text = json_parse(buf_bytes(&said));
-    return *text == NULL ? GZ_CORRUPT : GZ_OK;
+    TRY(loan_text_decrypt(o->bank, o->db, t->matter_id,
+                          bytes_str(task_encryption_context(t, about)),
+                          buf_bytes(&t->encrypted_data), &plaintext));
+    *task_json = json_parse(buf_bytes(&plaintext));
+    return *task_json == NULL ? GZ_CORRUPT : GZ_OK;
 }
 
-enum gz_err robot_task_encrypt(const struct robot_task_context *o, const json_t *text,
+enum gz_err robot_task_encrypt(const struct robot_task_context *o, const json_t *task_json,
                                struct robot_task *t)
 {
-    DEFER(wiped_buf_fini) struct buf said = {0};
+    DEFER(wiped_buf_fini) struct buf plaintext = {0};
     char                             about[ABOUT_SIZE];
-    DEFER(free_secret_text) char    *whole = json_dumps(text, JSON_COMPACT);
+    DEFER(free_secret_text) char    *whole = json_dumps(task_json, JSON_COMPACT);
     if (whole == NULL) return GZ_MEMORY;
-    TRY(buf_add_str(&said, whole));
-    t->sealed.n = 0;
-    return loan_text_encrypt(o->bank, o->db, t->matter_id, bytes_str(task_cipher_context(t, about)),
-                             buf_bytes(&said), &t->sealed);
+    TRY(buf_add_str(&plaintext, whole));
+    t->encrypted_data.n = 0;
+    return loan_text_encrypt(o->bank, o->db, t->matter_id,
+                             bytes_str(task_encryption_context(t, about)), buf_bytes(&plaintext),
+                             &t->encrypted_data);
 }
 
-/* --- creating tasks --------------------------------------------------------------------------- */
+/* --- queueing new robot tasks ----------------------------------------------------------------- */
 
 enum gz_err robot_queue_requested_tasks(const struct robot_task_context *o,
-                                        const struct robot_task_request *order, struct time now,
-                                        int64_t *round)
+                                        const struct robot_task_request *request, struct time now,
+                                        int64_t *task_group_id)
 {
-    *round = 0;
-    for (size_t i = 0; i < order->n; i++) {
+    *task_group_id = 0;
+    for (size_t i = 0; i < request->flows_n; i++) {
         DEFER(robot_task_fini)
-        struct robot_task t = {.matter_id = order->matter_id,
-                               .round = *round,
+        struct robot_task t = {.matter_id = request->matter_id,
+                               .task_group_id = *task_group_id,
                                .state = ROBOT_WAITING,
                                .created_ms = time_to_ms(now),
-                               .not_before_ms =
-                                   order->from_ms == 0 ? time_to_ms(now) : order->from_ms,
-                               .account_id = order->by};
+                               .not_before_ms = request->earliest_start_ms == 0
+                                                    ? time_to_ms(now)
+                                                    : request->earliest_start_ms,
+                               .requested_by = request->requester_id};
         DEFER(json_unref)
-        json_t *text = json_pack("{s:s%, s:O}", "contract_no", order->contract_no.p,
-                                 order->contract_no.n, "parameters", order->parameters);
-        (void)snprintf(t.flow, sizeof t.flow, "%s", order->flows[i]);
-        if (order->login != NULL) (void)snprintf(t.login, sizeof t.login, "%s", order->login);
+        json_t *text = json_pack("{s:s%, s:O}", "contract_no", request->contract_no.p,
+                                 request->contract_no.n, "parameters", request->parameters);
+        (void)snprintf(t.script_name, sizeof t.script_name, "%s", request->flows[i]);
+        if (request->login != NULL)
+            (void)snprintf(t.external_login, sizeof t.external_login, "%s", request->login);
         TRY(robot_task_encrypt(o, text, &t));
         TRY(robot_task_add(o->db, &t));
-        *round = t.round;
+        *task_group_id = t.task_group_id;
     }
     return GZ_OK;
 }
 
-enum gz_err robot_find_loan(const struct robot_task_context *o, struct bytes contract_no,
-                            int64_t *matter_id)
+enum gz_err robot_find_loan_by_contract_no(const struct robot_task_context *o,
+                                           struct bytes contract_no, int64_t *matter_id)
 {
     return loan_number_search(o->bank, o->db, (struct bytes){0}, contract_no, matter_id);
 }
 
-static enum gz_err detect_open_task(void *ctx, const struct robot_task *t)
+static enum gz_err detect_unfinished_task(void *ctx, const struct robot_task *t)
 {
     bool *is_open = ctx;
     if (t->state == ROBOT_WAITING || t->state == ROBOT_RUNNING) *is_open = true;
@@ -99,16 +103,16 @@ static enum gz_err detect_open_task(void *ctx, const struct robot_task *t)
 }
 
 /* Converts a time such as "20:00" to its next occurrence in Beijing. Empty text yields 0. */
-static enum gz_err next_time_of_day(struct bytes clock, struct time now, int64_t *out_ms)
+static enum gz_err next_occurrence_of_time(struct bytes time_text, struct time now, int64_t *out_ms)
 {
     uint64_t parts[2] = {0};
     *out_ms = 0;
-    if (clock.n == 0) return GZ_OK;
-    if (clock.n != 5 || clock.p[2] != ':') return GZ_MALFORMED;
+    if (time_text.n == 0) return GZ_OK;
+    if (time_text.n != 5 || time_text.p[2] != ':') return GZ_MALFORMED;
     for (size_t i = 0; i < 5; i++) {
         if (i == 2) continue;
-        if (clock.p[i] < '0' || clock.p[i] > '9') return GZ_MALFORMED;
-        parts[i / 3] = 10 * parts[i / 3] + clock.p[i] - '0';
+        if (time_text.p[i] < '0' || time_text.p[i] > '9') return GZ_MALFORMED;
+        parts[i / 3] = 10 * parts[i / 3] + time_text.p[i] - '0';
     }
     if (parts[0] > 23 || parts[1] > 59) return GZ_MALFORMED;
     const int64_t minute = now.s / 60, wanted = (int64_t)(60 * parts[0] + parts[1]);
@@ -118,7 +122,7 @@ static enum gz_err next_time_of_day(struct bytes clock, struct time now, int64_t
     return GZ_OK;
 }
 
-const char *robot_start_time_text(int64_t from_ms, struct time now, char out[ROBOT_BEGINS_SIZE])
+const char *robot_format_start_time(int64_t from_ms, struct time now, char out[ROBOT_BEGINS_SIZE])
 {
     const int64_t minute = from_ms / 60000 + BEIJING_MINUTES;
     const int64_t today = (now.s / 60 + BEIJING_MINUTES) / DAY_MINUTES;
@@ -128,24 +132,25 @@ const char *robot_start_time_text(int64_t from_ms, struct time now, char out[ROB
     return out;
 }
 
-/* Brings forward the loan's tasks that are scheduled for later. Sets *refused if there are none. */
+/* Reschedules the loan's later robot tasks to start at from_ms. Sets *refusal_reason if there are
+ * no such tasks. */
 static enum gz_err start_loan_tasks_earlier(const struct robot_task_context *o, int64_t matter_id,
-                                            int64_t from_ms, const char **refused)
+                                            int64_t from_ms, const char **refusal_reason)
 {
     uint64_t n = 0;
     DB_BEGIN(o->db);
     TRY(robot_task_schedule_earlier(o->db, matter_id, from_ms, &n));
     if (n > 0) return db_commit(o->db);
-    *refused = "该合同已在机器人处理中";
+    *refusal_reason = "该合同已在机器人处理中";
     return GZ_OK;
 }
 
-/* Queues the robot tasks that collect one loan's data, in their own transaction. *refused receives
- * the reason if none are queued. */
+/* Queues the robot tasks that collect one loan's data, in their own transaction. *refusal_reason
+ * receives the reason if none are queued. */
 static enum gz_err queue_data_collection_for_loan(const struct robot_task_context *o,
                                                   const struct robot_task_request *common,
                                                   struct bytes contract_no, struct time now,
-                                                  const char **refused)
+                                                  const char **refusal_reason)
 {
     const char *flows[FLOW_LIBRARY_MAX], *id;
     DEFER(json_unref)
@@ -156,55 +161,59 @@ static enum gz_err queue_data_collection_for_loan(const struct robot_task_contex
     order.parameters = parameters;
     bool    is_open = false;
     int64_t round;
-    for (size_t i = 0; i < flow_library_count(o->flows); i++)
-        if (flow_library_at(o->flows, i, &id)->purpose == FLOW_COLLECT) flows[order.n++] = id;
-    const enum gz_err e = robot_find_loan(o, contract_no, &order.matter_id);
-    if (e == GZ_MISSING) *refused = "该合同无存证记录：请先导入其批量文件";
+    for (size_t i = 0; i < flow_library_count(o->scripts); i++)
+        if (flow_library_at(o->scripts, i, &id)->purpose == FLOW_COLLECT)
+            flows[order.flows_n++] = id;
+    const enum gz_err e = robot_find_loan_by_contract_no(o, contract_no, &order.matter_id);
+    if (e == GZ_MISSING) *refusal_reason = "该合同无存证记录：请先导入其批量文件";
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     audit_note_loan(order.matter_id);
-    if (o->admit != NULL) TRY(o->admit(o, order.matter_id, refused));
-    if (*refused != NULL) return GZ_OK;
-    TRY(robot_task_list_of_loan(o->db, order.matter_id, detect_open_task, &is_open));
+    if (o->check_may_collect != NULL) TRY(o->check_may_collect(o, order.matter_id, refusal_reason));
+    if (*refusal_reason != NULL) return GZ_OK;
+    TRY(robot_task_list_of_loan(o->db, order.matter_id, detect_unfinished_task, &is_open));
     if (is_open)
-        return start_loan_tasks_earlier(
-            o, order.matter_id, order.from_ms == 0 ? time_to_ms(now) : order.from_ms, refused);
+        return start_loan_tasks_earlier(o, order.matter_id,
+                                        order.earliest_start_ms == 0 ? time_to_ms(now)
+                                                                     : order.earliest_start_ms,
+                                        refusal_reason);
     DB_BEGIN(o->db);
     enum gz_err added = robot_queue_requested_tasks(o, &order, now, &round);
-    if (added == GZ_OK) added = robot_loan_data_mark_requested(o->db, order.matter_id, round);
-    if (added == GZ_ERASED) *refused = "该笔贷款的数据已依法销毁";
+    if (added == GZ_OK) added = robot_loan_data_mark_tasks_requested(o->db, order.matter_id, round);
+    if (added == GZ_ERASED) *refusal_reason = "该笔贷款的数据已依法销毁";
     if (added != GZ_OK) return added == GZ_ERASED ? GZ_OK : added;
     /* Drop the loan's cached overview, because it shows the robots' status. */
-    TRY(list_entry_invalidate_loan(o->db, order.matter_id));
+    TRY(list_cache_invalidate_loan(o->db, order.matter_id));
     return db_commit(o->db);
 }
 
-enum gz_err robot_queue_data_collection(const struct robot_task_context    *o,
-                                        const struct account               *by,
-                                        const struct robot_collect_request *wish, struct time now,
-                                        json_t **answer)
+enum gz_err robot_queue_data_collection(const struct robot_task_context      *o,
+                                        const struct account                 *by,
+                                        const struct data_collection_request *request,
+                                        struct time now, json_t **answer)
 {
-    const json_t             *contracts = wish->contracts;
-    struct robot_task_request common = {.by = by->id};
+    const json_t             *contracts = request->contracts;
+    struct robot_task_request common = {.requester_id = by->id};
     DEFER(json_unref) json_t *refused = json_array();
     json_int_t                asked = 0;
     char                      begins[ROBOT_BEGINS_SIZE] = "";
     if (json_array_size(contracts) > COLLECTED_MAX) return GZ_LIMIT;
-    TRY(next_time_of_day(wish->from, now, &common.from_ms));
-    if (common.from_ms != 0) (void)robot_start_time_text(common.from_ms, now, begins);
+    TRY(next_occurrence_of_time(request->start_time, now, &common.earliest_start_ms));
+    if (common.earliest_start_ms != 0)
+        (void)robot_format_start_time(common.earliest_start_ms, now, begins);
     JSON_EACH(number, contracts) {
         const char *text = json_string_value(number), *why = NULL;
         if (text == NULL || text[0] == 0) return GZ_MALFORMED;
         TRY(queue_data_collection_for_loan(o, &common, bytes_str(text), now, &why));
         asked += why == NULL;
         if (why == NULL) continue;
-        audit_note_refusal(err_name(GZ_CONFLICT));
+        audit_note_mark_object_refused(err_name(GZ_CONFLICT));
         json_array_append_new(refused, json_pack("{s:s, s:s}", "contract_no", text, "why", why));
     }
     *answer = json_pack("{s:I, s:s, s:O}", "asked", asked, "begins", begins, "refused", refused);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-/* --- stopping and restarting ------------------------------------------------------------------ */
+/* --- cancelling and restarting robot tasks ---------------------------------------------------- */
 
 static enum gz_err audit_task_action(const struct robot_task_context *o, const struct account *by,
                                      const struct robot_task *t, const char *action,
@@ -216,7 +225,7 @@ static enum gz_err audit_task_action(const struct robot_task_context *o, const s
                             .action = bytes_str(action),
                             .matter = bytes_str(m.handle),
                             .who = bytes_str(by->name),
-                            .detail = bytes_str(t->flow)};
+                            .detail = bytes_str(t->script_name)};
     return audit_add(o->db, &a);
 }
 
@@ -231,7 +240,7 @@ enum gz_err robot_cancel_task(const struct robot_task_context *o, const struct a
         t.state = ROBOT_CANCELLED;
         t.ended_ms = time_to_ms(now);
     } else return GZ_MISSING;
-    TRY(robot_task_set(o->db, &t));
+    TRY(robot_task_update(o->db, &t));
     TRY(audit_task_action(o, by, &t, "robot_stopped", now));
     return db_commit(o->db);
 }
@@ -247,18 +256,19 @@ enum gz_err robot_restart_task(const struct robot_task_context *o, const struct 
     t.tries = 0;
     t.ended_ms = 0;
     t.not_before_ms = time_to_ms(now);
-    const struct flow *f = flow_library_find(o->flows, t.flow);
-    if (f != NULL) TRY(robot_account_mark_refused(o->db, f->system, bytes_str(t.login), 0));
-    TRY(robot_task_set(o->db, &t));
+    const struct flow *f = flow_library_find(o->scripts, t.script_name);
+    if (f != NULL)
+        TRY(robot_account_mark_login_refused(o->db, f->system, bytes_str(t.external_login), 0));
+    TRY(robot_task_update(o->db, &t));
     TRY(audit_task_action(o, by, &t, "robot_again", now));
     return db_commit(o->db);
 }
 
-enum gz_err robot_answer_question(const struct robot_task_context *o, const struct account *by,
-                                  int64_t question, struct bytes answer, struct time now)
+enum gz_err robot_store_human_answer(const struct robot_task_context *o, const struct account *by,
+                                     int64_t question_id, struct bytes answer, struct time now)
 {
     if (answer.n == 0 || answer.n > ROBOT_ANSWER_MAX) return GZ_MALFORMED;
     DB_BEGIN(o->db);
-    TRY(robot_question_answer(o->db, question, answer, by->id, time_to_ms(now)));
+    TRY(robot_question_store_answer(o->db, question_id, answer, by->id, time_to_ms(now)));
     return db_commit(o->db);
 }

@@ -1,7 +1,7 @@
 #include "app/verify/bank_directory.h"
 
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 #include "store/litigation/court_sync_state.h"
 
 enum gz_err bank_directory_read(struct db *db, json_t **out)
@@ -9,7 +9,7 @@ enum gz_err bank_directory_read(struct db *db, json_t **out)
     DEFER(court_sync_state_fini) struct court_sync_state feed = {0};
     TRY(court_sync_state_get(db, &feed));
     DEFER(json_unref)
-    json_t *rules = json_parse(buf_bytes(&feed.policy));
+    json_t *rules = json_parse(buf_bytes(&feed.court_rules));
     *out = json_pack("{s:O*, s:O*}", "verify_page", json_object_get(rules, "verify_page"),
                      "member_names", json_object_get(rules, "member_names"));
     return *out == NULL ? GZ_MEMORY : GZ_OK;

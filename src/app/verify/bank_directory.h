@@ -1,5 +1,5 @@
-/* The directory with the names of the chain's members and the address of the verification page
- * (document/paper_head.h), as the bank last fetched it from the court. */
+/* Reads the directory that the bank last fetched from the court. It holds the names of the
+ * consortium's members and the URL of the public page for verifying evidence. */
 #pragma once
 #include <jansson.h>
 

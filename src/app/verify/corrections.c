@@ -6,7 +6,7 @@
 
 #include "app/verify/verify_input.h"
 #include "core/json.h"
-#include "host/directory.h"
+#include "host/close_directory.h"
 
 enum { BESIDE_MAX = 10000 }; /* The most certificates examined in one folder. */
 
@@ -44,9 +44,9 @@ enum gz_err corrections_add(struct corrections *list, struct correction *c)
     return GZ_OK;
 }
 
-/* --- reading a correction --------------------------------------------------------------------- */
+/* --- reading a correction from its certificate ------------------------------------------------ */
 
-static enum gz_err copy_text(struct bytes text, char **out)
+static enum gz_err duplicate_as_c_string(struct bytes text, char **out)
 {
     *out = strndup(text.n == 0 ? "" : (const char *)text.p, text.n);
     return *out == NULL ? GZ_MEMORY : GZ_OK;
@@ -67,7 +67,7 @@ static enum gz_err copy_disclosed_field_text(const struct verify_report *r, stru
             return GZ_OK;
         TRY(buf_reserve(&plain, body.n + 1));
         plain.n = json_unescape(body, plain.p);
-        return copy_text(buf_bytes(&plain), out);
+        return duplicate_as_c_string(buf_bytes(&plain), out);
     }
     return GZ_OK;
 }
@@ -75,8 +75,8 @@ static enum gz_err copy_disclosed_field_text(const struct verify_report *r, stru
 enum gz_err correction_read(const char *path, const struct verify_report *r, struct correction *out)
 {
     DEFER(correction_fini) struct correction c = {0};
-    TRY(copy_text(bytes_str(path), &c.path));
-    TRY(copy_text(r->entry.id, &c.id));
+    TRY(duplicate_as_c_string(bytes_str(path), &c.path));
+    TRY(duplicate_as_c_string(r->entry.id, &c.id));
     TRY(copy_disclosed_field_text(r, BYTES_LIT("field"), &c.field));
     TRY(copy_disclosed_field_text(r, BYTES_LIT("value"), &c.value));
     TRY(copy_disclosed_field_text(r, BYTES_LIT("reason"), &c.reason));
@@ -86,59 +86,62 @@ enum gz_err correction_read(const char *path, const struct verify_report *r, str
     return GZ_OK;
 }
 
-/* --- searching a certificate's folder --------------------------------------------------------- */
+/* --- searching a certificate's folder for corrections of its record --------------------------- */
 
 /* The state of a search for the corrections of one record. Its buffers are reused for each
  * certificate. */
-struct search {
-    const struct verify_report  *of;
+struct correction_search {
+    const struct verify_report  *original_report;
     const struct policy_history *history;
-    struct buf                   wire, memory;
+    struct buf                   certificate_bytes, memory;
 };
 
-static void search_fini(struct search *s)
+static void correction_search_fini(struct correction_search *s)
 {
-    buf_fini(&s->wire);
+    buf_fini(&s->certificate_bytes);
     buf_fini(&s->memory);
 }
 
 /* Checks whether a certificate claims to correct the record. Signatures are not verified yet,
  * because most certificates in a folder correct nothing. */
-static bool claims_to_correct(const struct search *s, struct arena arena)
+static bool certificate_claims_to_correct(const struct correction_search *s, struct arena arena)
 {
     struct certificate c;
     struct entry       e;
     const char        *why;
-    return certificate_decode(buf_bytes(&s->wire), &arena, &c, &why) == GZ_OK &&
+    return certificate_decode(buf_bytes(&s->certificate_bytes), &arena, &c, &why) == GZ_OK &&
            entry_decode(c.entry, &arena, &e, &why) == GZ_OK &&
-           bytes_eq(e.supersedes, s->of->entry.id) && bytes_eq(e.org, s->of->entry.org);
+           bytes_eq(e.supersedes, s->original_report->entry.id) &&
+           bytes_eq(e.org, s->original_report->entry.org);
 }
 
-static enum gz_err look_at(struct search *s, const char *path, struct corrections *out)
+static enum gz_err add_certificate_if_correction(struct correction_search *s, const char *path,
+                                                 struct corrections *out)
 {
     struct verify_report r;
     struct correction    c = {0};
-    if (input_read(path, CERTIFICATE_SIZE_MAX, &s->wire) != GZ_OK) return GZ_OK;
-    const size_t room = verify_arena_size(s->wire.n);
+    if (input_read(path, CERTIFICATE_SIZE_MAX, &s->certificate_bytes) != GZ_OK) return GZ_OK;
+    const size_t room = verify_arena_size(s->certificate_bytes.n);
     s->memory.n = 0;
     TRY(buf_reserve(&s->memory, room));
     struct arena arena = {.p = s->memory.p, .cap = room};
-    if (!claims_to_correct(s, arena)) return GZ_OK;
-    TRY(verify_certificate(buf_bytes(&s->wire), s->history, NULL, 0, &arena, &r));
-    if (r.result == VERIFY_INVALID || !bytes_eq(r.checkpoint.origin, s->of->checkpoint.origin))
+    if (!certificate_claims_to_correct(s, arena)) return GZ_OK;
+    TRY(verify_certificate(buf_bytes(&s->certificate_bytes), s->history, NULL, 0, &arena, &r));
+    if (r.result == VERIFY_INVALID ||
+        !bytes_eq(r.checkpoint.origin, s->original_report->checkpoint.origin))
         return GZ_OK;
     TRY(correction_read(path, &r, &c));
     return corrections_add(out, &c);
 }
 
 /* An evidence number begins with its time, so this sorts later corrections last. */
-static int by_id(const void *a, const void *b)
+static int compare_corrections_by_id(const void *a, const void *b)
 {
     const struct correction *x = a, *y = b;
     return strcmp(x->id, y->id);
 }
 
-static bool is_certificate(const char *name)
+static bool has_certificate_extension(const char *name)
 {
     const size_t n = strlen(name);
     return n > 7 && strcasecmp(name + n - 7, ".gzcert") == 0;
@@ -147,19 +150,20 @@ static bool is_certificate(const char *name)
 enum gz_err corrections_find_beside(const char *path, const struct verify_report *r,
                                     const struct policy_history *history, struct corrections *out)
 {
-    DEFER(search_fini) struct search s = {.of = r, .history = history};
-    DEFER(buf_fini) struct buf       folder = {0};
+    DEFER(correction_search_fini)
+    struct correction_search   s = {.original_report = r, .history = history};
+    DEFER(buf_fini) struct buf folder = {0};
     TRY(input_folder(path, &folder));
     DEFER(close_directory) DIR *d = opendir((const char *)folder.p);
     if (d == NULL) return GZ_OK;
     size_t seen = 0;
     for (struct dirent *entry; seen < BESIDE_MAX && (entry = readdir(d)) != NULL;) {
         DEFER(buf_fini) struct buf one = {0};
-        if (!is_certificate(entry->d_name)) continue;
+        if (!has_certificate_extension(entry->d_name)) continue;
         seen++;
         TRY(buf_addf(&one, "%s/%s%c", (const char *)folder.p, entry->d_name, 0));
-        TRY(look_at(&s, (const char *)one.p, out));
+        TRY(add_certificate_if_correction(&s, (const char *)one.p, out));
     }
-    if (out->n > 1) qsort(out->list, out->n, sizeof *out->list, by_id);
+    if (out->n > 1) qsort(out->list, out->n, sizeof *out->list, compare_corrections_by_id);
     return GZ_OK;
 }

@@ -5,13 +5,13 @@
 
 /* A correction as its certificate states it. Undisclosed values are NULL. */
 struct correction {
-    char    *path; /* The certificate's path. */
+    char    *path; /* The path of the correction's certificate. */
     char    *id;
     char    *field, *value, *reason;
     uint64_t index; /* The correction's position in the evidence log. */
 };
-/* Reads a correction from a verification report. The report must not be invalid, and its entry must
- * supersede another. */
+/* Reads a correction from its certificate's verification report. The certificate must not be
+ * invalid, and its entry must supersede another entry. */
 enum gz_err correction_read(const char *path, const struct verify_report *r,
                             struct correction *out);
 void        correction_fini(struct correction *c);

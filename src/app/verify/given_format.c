@@ -27,12 +27,12 @@ struct given_format given_format_of_name(const char *name)
 
 struct given_format given_format_of_file(const char *path)
 {
-    DEFER(buf_fini) struct buf front = {0};
+    DEFER(buf_fini) struct buf first_bytes = {0};
     struct given_format        f = given_format_of_name(path);
     struct stat                s;
     if (stat(path, &s) != 0 || !S_ISREG(s.st_mode)) return f;
-    if (input_read(path, CONTENT_FRONT_SIZE, &front) != GZ_OK) return f;
-    f.by_content = content_type_of(buf_bytes(&front));
+    if (input_read(path, CONTENT_SNIFF_SIZE, &first_bytes) != GZ_OK) return f;
+    f.by_content = content_type_of(buf_bytes(&first_bytes));
     f.is_picture |= is_picture_type(bytes_str(f.by_content));
     return f;
 }

@@ -7,21 +7,22 @@
 #include "base/bytes.h"
 
 /* A supplied file's media type, as detected from its name and from its content. Each is a static
- * string, which is "" unless a recorded original file can have that type. */
+ * string, and is "" for a type that recorded originals never have. */
 struct given_format {
     const char *by_name, *by_content;
-    /* The file is an image. This includes phone and screenshot formats that a recorded original
-     * cannot have. */
+    /* The file is an image. This includes formats from phones and screenshots that are never
+     * accepted as evidence originals. */
     bool        is_picture;
 };
 
 /* Detects the format by name only, for a file inside a package, which has no path to read. */
 struct given_format given_format_of_name(const char *name);
-/* Detects the format of a file on disk. Only the name is used if the file cannot be read a second
- * time. */
+/* Detects the format of a file on disk from its name and content. If it is not a readable regular
+ * file, only the name is used. */
 struct given_format given_format_of_file(const char *path);
 /* Returns whether the file's name or content fits an original of this media type. */
 bool                given_format_is(struct given_format f, struct bytes media_type);
-/* Returns the reason (core/wording.h) why a supplied file was not compared: none of the
- * certificate's original files has its format. originals_n is the number of disclosed originals. */
+/* Returns the message (core/wording.h) for a supplied file that could not be compared, because none
+ * of the certificate's original files has its format. originals_n is the number of originals that
+ * the certificate discloses. */
 const char         *given_format_reason(struct given_format f, size_t originals_n);

@@ -8,7 +8,7 @@
 
 #include "app/verify/verify_input.h"
 #include "document/package_read.h"
-#include "host/directory.h"
+#include "host/close_directory.h"
 
 void loose_files_fini(struct loose_files *l)
 {
@@ -34,7 +34,7 @@ static enum gz_err add_file_with_size(struct loose_files *l, const char *path, u
     return GZ_OK;
 }
 
-enum gz_err loose_files_add(struct loose_files *l, const char *path)
+enum gz_err candidate_original_files_add(struct loose_files *l, const char *path)
 {
     struct stat s;
     if (stat(path, &s) != 0) return GZ_IO;
@@ -60,7 +60,7 @@ enum gz_err loose_files_add_folder(struct loose_files *l, const char *folder, un
     return GZ_OK;
 }
 
-static int by_size(const void *a, const void *b)
+static int compare_files_by_size(const void *a, const void *b)
 {
     const struct loose_file *x = a, *y = b;
     if (x->content.size != y->content.size) return x->content.size < y->content.size ? -1 : 1;
@@ -80,7 +80,7 @@ static size_t first_index_of_file_size(const struct loose_files *l, uint64_t siz
 
 static void sort_files_by_size(struct loose_files *l)
 {
-    if (!l->is_sorted && l->n > 0) qsort(l->list, l->n, sizeof *l->list, by_size);
+    if (!l->is_sorted && l->n > 0) qsort(l->list, l->n, sizeof *l->list, compare_files_by_size);
     l->is_sorted = true;
 }
 
@@ -89,7 +89,7 @@ static void hash_file(struct loose_file *f)
     struct verify_file now;
     if (!f->is_hashed && input_hash(f->path, &now) == GZ_OK && now.size == f->content.size)
         f->content = now;
-    f->is_hashed = true; /* An unreadable file matches nothing. */
+    f->is_hashed = true; /* An unreadable file counts as hashed too, and matches no original. */
 }
 
 struct loose_file *loose_files_find(struct loose_files *l, const struct disclosed_file *wanted)

@@ -9,7 +9,8 @@ struct loose_file {
     char              *path;
     /* Whether the file has been hashed. Until then only its size is known. */
     bool               is_hashed;
-    bool               is_used; /* The file is an original of some certificate. */
+    /* The file has been matched to an original file that some certificate lists. */
+    bool               is_used;
     struct verify_file content;
 };
 /* A list of files. {0} is empty. */
@@ -21,7 +22,7 @@ struct loose_files {
 /* Releases what the argument owns. Use with DEFER. */
 void        loose_files_fini(struct loose_files *l);
 /* Adds one file with its current size. GZ_IO: errno has the cause. */
-enum gz_err loose_files_add(struct loose_files *l, const char *path);
+enum gz_err candidate_original_files_add(struct loose_files *l, const char *path);
 /* Adds the regular files in a folder and in `depth` levels of subfolders, except hidden files and
  * operating system clutter. A missing folder adds nothing. GZ_IO: errno has the cause. */
 enum gz_err loose_files_add_folder(struct loose_files *l, const char *folder, unsigned depth);

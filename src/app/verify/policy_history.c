@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 
 static enum gz_err append_policy_version(const struct policy_term *t,
                                          struct checkpoint_store *closings, json_t *list)

@@ -2,16 +2,16 @@
 
 #include "app/verify/known_kinds.h"
 #include "base/beijing.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 
-bool kind_is_made_for_suit(struct bytes kind)
+bool is_record_kind_suit_exhibit(struct bytes kind)
 {
     return bytes_eq(kind, BYTES_LIT("case.exhibit"));
 }
 
-/* An exhibit that cites no records is an existing document that staff added, so it has its own
- * event date. */
-static bool exhibit_cites_no_records(const struct verify_report *r)
+/* Returns whether an exhibit cites no records. Such an exhibit is an existing document that staff
+ * added, so it has its own event date. */
+static bool is_exhibit_without_cited_records(const struct verify_report *r)
 {
     for (size_t i = 0; i < r->disclosures_n; i++)
         if (bytes_eq(r->disclosures[i].name, BYTES_LIT("records_n")))
@@ -21,12 +21,12 @@ static bool exhibit_cites_no_records(const struct verify_report *r)
 
 struct fixing report_fixing(const struct verify_report *r)
 {
-    /* A witness can sign any timestamp, but dates only cover the years 1 to 9999. */
+    /* A witness could sign any timestamp, but the date type covers only the years 1 to 9999. */
     static const uint64_t year_9999_s = 253370764800;
     struct fixing         f = {0};
     if (!r->has_entry || r->proven_time == 0 || r->proven_time > year_9999_s) return f;
     f.fixed = date_in_beijing((struct time){(int64_t)verify_time_shown(r, r->proven_time), 0});
-    f.is_made = kind_is_made_for_suit(r->entry.kind) && !exhibit_cites_no_records(r);
+    f.is_made = is_record_kind_suit_exhibit(r->entry.kind) && !is_exhibit_without_cited_records(r);
     if (r->has_occurred_at && !f.is_made && r->occurred_at.s < (int64_t)year_9999_s)
         f.happened = date_in_beijing(r->occurred_at);
     struct date day;
@@ -36,7 +36,7 @@ struct fixing report_fixing(const struct verify_report *r)
 
 json_t *recording_delay_to_json(const struct fixing *f)
 {
-    char    words[FIXING_SHORT_SIZE];
+    char    label[DELAY_LABEL_SIZE];
     json_t *basis = NULL;
     if (f->is_made)
         basis = json_pack("{s:o*, s:I, s:I, s:I, s:b}", "since",
@@ -45,7 +45,7 @@ json_t *recording_delay_to_json(const struct fixing *f)
                           "days", (json_int_t)f->basis.days, "checked", fixing_days(f) >= 0);
     return json_pack("{s:o*, s:o*, s:o*, s:s, s:s, s:b}", "happened",
                      json_of_date_if_any(f->happened), "fixed", json_of_date_if_any(f->fixed),
-                     "basis", basis, "short", recording_delay_short_label(f, words), "tone",
+                     "basis", basis, "short", recording_delay_short_label(f, label), "tone",
                      recording_delay_status_colour(f), "is_late", recording_delay_is_late(f));
 }
 

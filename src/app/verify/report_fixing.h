@@ -1,20 +1,20 @@
-/* Calculates how long after its event a verified record was recorded (litigation/fixing.h), and
- * converts that to and from the JSON that pages and filers receive. */
+/* Calculates the delay between an event and its recording as evidence, from a verified certificate.
+ * Also converts that delay to and from JSON. */
 #pragma once
 #include <jansson.h>
 
 #include "core/verify.h"
 #include "litigation/fixing.h"
 
-/* Returns whether records of this kind are documents made for the suit. */
-bool          kind_is_made_for_suit(struct bytes kind);
+/* Returns whether records of this kind hold documents that were produced for a lawsuit. */
+bool          is_record_kind_suit_exhibit(struct bytes kind);
 /* Calculates the recording delay (how long after its event a record was recorded) from one
- * certificate alone. For a document made for the suit, the records on which it is based are not
- * checked. */
+ * certificate alone. If the record is a document produced for a lawsuit, the records that it cites
+ * are not checked. */
 struct fixing report_fixing(const struct verify_report *r);
-/* Encodes how long after its event a record was recorded, as a new reference to {"happened",
- * "fixed", "basis": {"since", "records", "at_once", "days", "checked"}, "short", "tone",
- * "is_late"}. Unknown values are omitted. */
+/* Encodes a record's recording delay (how long after its event it was recorded) as new JSON:
+ * {"happened", "fixed" (the day of recording), "basis": {"since", "records", "at_once", "days",
+ * "checked"}, "short", "tone", "is_late"}. Unknown values are omitted. */
 json_t       *recording_delay_to_json(const struct fixing *f);
 /* Decodes the recording delay that recording_delay_to_json encoded. If `json` is NULL, all values
  * are unknown. */

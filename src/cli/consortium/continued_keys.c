@@ -4,19 +4,19 @@
 #include <string.h>
 
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 
 enum { KEYS_FILE_MAX = 64 * 1024 };
 
-static enum gz_err refuse_key(const char *name, enum key_purpose purpose, const char *what)
+static enum gz_err print_key_refusal(const char *name, enum key_purpose purpose, const char *reason)
 {
     fprintf(stderr, "guzheng init-chain: %s 的 %s 密钥%s\n", name, process_purpose_word(purpose),
-            what);
+            reason);
     return GZ_MISMATCH;
 }
 
-static const struct key *find_key(const struct continued_keys *keys, enum key_purpose purpose,
-                                  struct bytes name)
+static const struct key *find_replacement_key(const struct continued_keys *keys,
+                                              enum key_purpose purpose, struct bytes name)
 {
     for (size_t i = 0; i < keys->n; i++)
         if (keys->list[i].purpose == purpose && bytes_eq(bytes_str(keys->list[i].name), name))
@@ -37,8 +37,8 @@ enum gz_err continued_keys_read(const char *path, struct continued_keys *out)
         if (line.n == 0) continue;
         e = out->n < CONTINUED_KEYS_MAX ? key_decode(line, &k) : GZ_LIMIT;
         if (e != GZ_OK) break;
-        if (find_key(out, k.purpose, bytes_str(k.name)) != NULL)
-            return refuse_key(k.name, k.purpose, "重复提供 (given twice)");
+        if (find_replacement_key(out, k.purpose, bytes_str(k.name)) != NULL)
+            return print_key_refusal(k.name, k.purpose, "重复提供 (given twice)");
         out->list[out->n++] = k;
     }
     if (e == GZ_OK && out->n > before) return GZ_OK;
@@ -47,9 +47,9 @@ enum gz_err continued_keys_read(const char *path, struct continued_keys *out)
     return GZ_MALFORMED;
 }
 
-/* --- Checking the new keys -------------------------------------------------------------------- */
+/* --- validating the members' replacement keys ------------------------------------------------- */
 
-static const struct key *find_in_policy(const struct policy *p, const struct key *k)
+static const struct key *find_old_key_in_policy(const struct policy *p, const struct key *k)
 {
     for (size_t i = 0; i < policy_count_logs(p) + policy_count_witnesses(p); i++) {
         const struct key *old = i < policy_count_logs(p)
@@ -70,23 +70,26 @@ static enum gz_err check_replacement_key(const struct continued_keys *keys, cons
 {
     DEFER(buf_fini) struct buf vkey = {0};
     const bool                 of_row = k->purpose == KEY_SUBMISSION || k->purpose == KEY_RECEIPT;
-    const bool                 is_known = of_row ? process_is_founder(&old->genesis, k->name)
-                                                 : find_in_policy(old->genesis.policy, k) != NULL;
+
+    const bool is_known = of_row ? process_is_founder(&old->genesis, k->name)
+                                 : find_old_key_in_policy(old->genesis.policy, k) != NULL;
     TRY(key_encode(k, &vkey));
     if (!is_known || k->suite != old->genesis.suite)
-        return refuse_key(k->name, k->purpose, "在原创世文件中无对应项 (it replaces none)");
+        return print_key_refusal(k->name, k->purpose, "在原创世文件中无对应项 (it replaces none)");
     if (buffer_contains(&old->wire, &vkey) || buffer_contains(&old->earlier, &vkey))
-        return refuse_key(k->name, k->purpose, "已使用过 (it has been used)");
-    if (k->purpose == KEY_RECEIPT && find_key(keys, KEY_SUBMISSION, bytes_str(k->name)) == NULL)
-        return refuse_key(k->name, k->purpose, "须与其 submission 密钥一并更换");
+        return print_key_refusal(k->name, k->purpose, "已使用过 (it has been used)");
+    if (k->purpose == KEY_RECEIPT &&
+        find_replacement_key(keys, KEY_SUBMISSION, bytes_str(k->name)) == NULL)
+        return print_key_refusal(k->name, k->purpose, "须与其 submission 密钥一并更换");
     return GZ_OK;
 }
 
-/* When a log is continued under a new genesis, the log's signing key must change, or a surviving
- * copy of the old log could be cosigned again. An organisation with entries after the continuation
- * point must change its submission key, or anybody could replay those submissions in place of its
- * new ones. */
-static enum gz_err check_keys(const struct continued_keys *keys, const struct continued_log *l)
+/* Checks that the required keys are replaced when a log is continued under a new genesis file. The
+ * log's signing key must change, or a surviving copy of the old log could be cosigned again. An
+ * organisation with entries after the continuation point must change its submission key, or anybody
+ * could replay those submissions in place of its new ones. */
+static enum gz_err check_required_key_replacements(const struct continued_keys *keys,
+                                                   const struct continued_log  *l)
 {
     const struct process_genesis *old = &l->sides.genesis;
     const struct ledger          *ledger = chain_ledger(l->side->chain);
@@ -96,32 +99,34 @@ static enum gz_err check_keys(const struct continued_keys *keys, const struct co
         return GZ_MISMATCH;
     }
     for (size_t i = 0; i < keys->n; i++) TRY(check_replacement_key(keys, &keys->list[i], old));
-    if (find_key(keys, KEY_LOG, old->genesis.origin) == NULL)
-        return refuse_key(old->origin, KEY_LOG,
-                          "每次接续都须更换：银行执行 guzheng ledger new-keys");
+    if (find_replacement_key(keys, KEY_LOG, old->genesis.origin) == NULL)
+        return print_key_refusal(old->origin, KEY_LOG,
+                                 "每次接续都须更换：银行执行 guzheng ledger new-keys");
     for (size_t i = 0; i < ledger_count_orgs(ledger); i++) {
         const struct bytes org = ledger_org_name(ledger, (uint16_t)i);
         char               name[SUBMISSION_ORG_MAX + 1];
         (void)snprintf(name, sizeof name, "%.*s", (int)org.n, (const char *)org.p);
-        if (continued_log_count_left(l, org) > 0 && find_key(keys, KEY_SUBMISSION, org) == NULL)
-            return refuse_key(
+        if (continued_log_count_left(l, org) > 0 &&
+            find_replacement_key(keys, KEY_SUBMISSION, org) == NULL)
+            return print_key_refusal(
                 name, KEY_SUBMISSION,
                 "也须更换，因其有条目留在接续点之后：请该机构执行 guzheng ledger new-keys");
     }
     return GZ_OK;
 }
 
-/* --- Replacing the keys ----------------------------------------------------------------------- */
+/* --- replacing members' keys in the trust policy and the genesis file ------------------------- */
 
-static enum gz_err replace_in_policy(const struct key *old, const struct key *k, struct buf *policy)
+static enum gz_err replace_key_in_policy_text(const struct key *old_key, const struct key *new_key,
+                                              struct buf *policy)
 {
     DEFER(buf_fini) struct buf from = {0}, made = {0};
-    TRY(key_encode(old, &from));
+    TRY(key_encode(old_key, &from));
     const uint8_t *at = memmem(policy->p, policy->n, from.p, from.n);
     if (at == NULL) return GZ_CORRUPT;
     const size_t before = (size_t)(at - policy->p);
     TRY(buf_add(&made, bytes_slice(buf_bytes(policy), 0, before)));
-    TRY(key_encode(k, &made));
+    TRY(key_encode(new_key, &made));
     TRY(buf_add(&made, bytes_slice(buf_bytes(policy), before + from.n, policy->n)));
     policy->n = 0;
     return buf_add(policy, buf_bytes(&made));
@@ -135,21 +140,22 @@ static enum gz_err set_genesis_row_key(json_t *row, const char *member, const st
     return json_put(row, member, json_stringn((const char *)vkey.p, vkey.n));
 }
 
-/* If the organisation in this row of the genesis file has a new submission key, ends the row's
- * validity at log index `size`, and appends a row with the new key to `added`. */
-static enum gz_err renew_organisation_key_row(const struct continued_keys *keys, json_t *row,
-                                              json_int_t size, json_t *added)
+/* Handles one organisation's row of the genesis file. If the organisation has a new submission key,
+ * ends the row's validity at log index `log_size`, and appends a row with the new key to
+ * `added`. */
+static enum gz_err add_genesis_row_for_new_key(const struct continued_keys *keys, json_t *row,
+                                               json_int_t log_size, json_t *added)
 {
     const struct bytes name = json_member_bytes(row, "name");
-    const struct key  *submission = find_key(keys, KEY_SUBMISSION, name);
+    const struct key  *submission = find_replacement_key(keys, KEY_SUBMISSION, name);
     if (submission == NULL) return GZ_OK;
     json_t *next = json_deep_copy(row);
     if (json_array_append_new(added, next) != 0 ||
-        json_object_set_new(row, "until_index", json_integer(size)) != 0 ||
-        json_object_set_new(next, "from_index", json_integer(size)) != 0)
+        json_object_set_new(row, "until_index", json_integer(log_size)) != 0 ||
+        json_object_set_new(next, "from_index", json_integer(log_size)) != 0)
         return GZ_MEMORY;
     TRY(set_genesis_row_key(next, "submission", submission));
-    return set_genesis_row_key(next, "receipt", find_key(keys, KEY_RECEIPT, name));
+    return set_genesis_row_key(next, "receipt", find_replacement_key(keys, KEY_RECEIPT, name));
 }
 
 static enum gz_err replace_keys_in_genesis(const struct continued_keys  *keys,
@@ -161,12 +167,12 @@ static enum gz_err replace_keys_in_genesis(const struct continued_keys  *keys,
     json_t                   *list = json_object_get(genesis, "organisations");
     TRY(buf_add(policy, old->genesis.policy_text));
     for (size_t i = 0; i < keys->n; i++) {
-        const struct key *replaced = find_in_policy(old->genesis.policy, &keys->list[i]);
-        if (replaced != NULL) TRY(replace_in_policy(replaced, &keys->list[i], policy));
+        const struct key *replaced = find_old_key_in_policy(old->genesis.policy, &keys->list[i]);
+        if (replaced != NULL) TRY(replace_key_in_policy_text(replaced, &keys->list[i], policy));
     }
     JSON_EACH(row, list)
         if (json_is_null(json_object_get(row, "until_index")))
-            TRY(renew_organisation_key_row(keys, row, (json_int_t)size, added));
+            TRY(add_genesis_row_for_new_key(keys, row, (json_int_t)size, added));
     if (json_array_extend(list, added) != 0) return GZ_MEMORY;
     *rows = json_incref(list);
     return GZ_OK;
@@ -175,7 +181,7 @@ static enum gz_err replace_keys_in_genesis(const struct continued_keys  *keys,
 enum gz_err continued_keys_apply(const struct continued_keys *keys, const struct continued_log *l,
                                  struct buf *policy, json_t **rows)
 {
-    TRY(check_keys(keys, l));
+    TRY(check_required_key_replacements(keys, l));
     return replace_keys_in_genesis(keys, &l->sides.genesis, l->size, policy, rows);
 }
 
@@ -187,7 +193,7 @@ static bool is_same_key(const struct key *a, const struct key *b)
            a->public_n == b->public_n && memcmp(a->public_key, b->public_key, a->public_n) == 0;
 }
 
-bool continued_key_is_in_force(const struct genesis *g, const struct key *k)
+bool is_key_valid_in_genesis(const struct genesis *g, const struct key *k)
 {
     bool is = false;
     for (size_t i = 0; i < policy_count_logs(g->policy); i++)
@@ -200,26 +206,27 @@ bool continued_key_is_in_force(const struct genesis *g, const struct key *k)
     return is;
 }
 
-static void add_key_if_not_in_force(const struct genesis *old, const struct key *k,
-                                    struct continued_keys *out)
+static void add_key_if_new_in_genesis(const struct genesis *old, const struct key *k,
+                                      struct continued_keys *out)
 {
-    if (!continued_key_is_in_force(old, k) && out->n < CONTINUED_KEYS_MAX) out->list[out->n++] = *k;
+    if (!is_key_valid_in_genesis(old, k) && out->n < CONTINUED_KEYS_MAX) out->list[out->n++] = *k;
 }
 
-enum gz_err continued_keys_find(const struct process_genesis *old,
-                                const struct process_genesis *next, struct continued_keys *out)
+enum gz_err find_keys_changed_in_new_genesis(const struct process_genesis *old,
+                                             const struct process_genesis *next,
+                                             struct continued_keys        *out)
 {
     const struct genesis      *g = &next->genesis;
     DEFER(buf_fini) struct buf policy = {0};
     DEFER(json_unref) json_t  *rows = NULL;
     DEFER(json_unref) json_t *given = json_loadb((const char *)next->wire.p, next->wire.n, 0, NULL);
-    add_key_if_not_in_force(&old->genesis, policy_log(g->policy, 0), out);
+    add_key_if_new_in_genesis(&old->genesis, policy_log(g->policy, 0), out);
     for (size_t i = 0; i < policy_count_witnesses(g->policy); i++)
-        add_key_if_not_in_force(&old->genesis, policy_witness(g->policy, i, NULL), out);
+        add_key_if_new_in_genesis(&old->genesis, policy_witness(g->policy, i, NULL), out);
     for (const struct genesis_row *r = g->rows; r < g->rows + g->rows_n; r++) {
         if (r->until_index != UINT64_MAX) continue;
-        add_key_if_not_in_force(&old->genesis, &r->submission, out);
-        if (r->has_receipt) add_key_if_not_in_force(&old->genesis, &r->receipt, out);
+        add_key_if_new_in_genesis(&old->genesis, &r->submission, out);
+        if (r->has_receipt) add_key_if_new_in_genesis(&old->genesis, &r->receipt, out);
     }
     const enum gz_err e = replace_keys_in_genesis(out, old, g->continues.size, &policy, &rows);
     if (e != GZ_CORRUPT) TRY(e);

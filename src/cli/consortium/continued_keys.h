@@ -1,5 +1,5 @@
-/* Key replacement when a witnessed log is continued under a new genesis. The members stay the same,
- * and some of them get new keys. */
+/* Replaces members' keys when the evidence log is continued under a new genesis file. The members
+ * stay the same, and some of them get new keys. */
 #pragma once
 #include "cli/consortium/continued_log.h"
 
@@ -12,17 +12,18 @@ struct continued_keys {
 /* Adds the public keys, one per line, from a file that `guzheng ledger new-keys` wrote. This
  * function and the following ones explain failures on standard error. */
 enum gz_err continued_keys_read(const char *path, struct continued_keys *out);
-/* Outputs the old policy with the keys replaced, and the `organisations` of the new genesis.
- * Returns GZ_MISMATCH if a key replaces no key or was used before, or if a required key is missing.
- * Required are the log key, and the submission key of every organisation that has entries after the
- * continuation point. */
+/* Builds the trust policy and the `organisations` list of the new genesis file, with the members'
+ * keys replaced. GZ_MISMATCH: a new key replaces no old key or was used before, or a required key
+ * is missing. The log's signing key must be replaced. So must the submission key of each
+ * organisation whose entries the new log leaves out. */
 enum gz_err continued_keys_apply(const struct continued_keys *keys, const struct continued_log *l,
                                  struct buf *policy, json_t **rows);
 
-/* Finds the keys in which the new genesis `next` differs from `old`, for a member that receives the
- * new one. Returns GZ_MISMATCH, and prints nothing, if the members, addresses, quorum or earlier
- * keys differ too. */
-enum gz_err continued_keys_find(const struct process_genesis *old,
-                                const struct process_genesis *next, struct continued_keys *out);
-bool        continued_key_is_in_force(const struct genesis *g, const struct key *k);
+/* Finds the keys that differ between the old and the new genesis file, for a member that receives
+ * the new one. Returns GZ_MISMATCH, and prints nothing, if the members, addresses, quorum or
+ * earlier keys differ too. */
+enum gz_err find_keys_changed_in_new_genesis(const struct process_genesis *old,
+                                             const struct process_genesis *next,
+                                             struct continued_keys        *out);
+bool        is_key_valid_in_genesis(const struct genesis *g, const struct key *k);
 void        continued_keys_print(const struct continued_keys *keys); /* Prints one line per key. */

@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "cli/commands.h"
-#include "cli/usage.h"
+#include "cli/print_usage_error.h"
 #include "host/file.h"
 #include "process/process.h"
 
@@ -51,7 +51,7 @@ int command_engine(int argc, char **argv)
 {
     static char path[PATH_MAX];
     if (argc > 1 && strcmp(argv[1], "--help") == 0) return fputs(usage, stdout) < 0;
-    if (argc < 2 || argv[1][0] == '-') return refuse_usage(usage);
+    if (argc < 2 || argv[1][0] == '-') return print_usage_and_fail(usage);
     if (!find_cometbft_executable(path)) return PROCESS_FAILED;
     argv[0] = path;
     (void)execv(path, argv);

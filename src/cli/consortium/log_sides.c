@@ -11,7 +11,7 @@
 enum { PATH_SIZE = 1024, ASK_MS = 3000, NOTES_MAX = LOG_SIDES_MAX + LOG_SIDES_COURTS_MAX };
 static_assert((int)LOG_SIDES_URL_SIZE == (int)LOG_ADDRESS_SIZE);
 
-/* --- Opening the copies ----------------------------------------------------------------------- */
+/* --- Opening the copies of the log ------------------------------------------------------------ */
 
 void log_sides_fini(struct log_sides *s)
 {
@@ -79,7 +79,7 @@ enum gz_err log_sides_open(const char *genesis, const char *const *folders, size
     return GZ_OK;
 }
 
-/* --- Asking the courts ------------------------------------------------------------------------ */
+/* --- Fetching cosigned checkpoints from the courts -------------------------------------------- */
 
 static enum gz_err fetch_signed_checkpoint(const struct log_sides *s, const char *base,
                                            const char *path, struct buf *out)
@@ -92,9 +92,9 @@ static enum gz_err fetch_signed_checkpoint(const struct log_sides *s, const char
     return buf_add(out, buf_bytes(&a.body));
 }
 
-static bool read_checkpoint(struct bytes wire, struct note *note, struct checkpoint *c)
+static bool parse_signed_checkpoint(struct bytes text, struct note *note, struct checkpoint *c)
 {
-    return note_decode(wire, note) == GZ_OK && checkpoint_decode(note->text, c) == GZ_OK;
+    return note_decode(text, note) == GZ_OK && checkpoint_decode(note->text, c) == GZ_OK;
 }
 
 static void fetch_court_checkpoint(const struct log_sides *s, struct bytes url,
@@ -109,9 +109,9 @@ static void fetch_court_checkpoint(const struct log_sides *s, struct bytes url,
     (void)snprintf(given, sizeof given, "%.*s", (int)url.n, (const char *)url.p);
     if (url.n > 0 && log_address_find(s->http, given, origin, ASK_MS, court->url) == GZ_OK &&
         fetch_signed_checkpoint(s, court->url, "checkpoint", &wire) == GZ_OK &&
-        cosigned_by(buf_bytes(&wire), origin, court->key, &cosigned) &&
-        read_checkpoint(buf_bytes(&wire), &note, &c))
-        court->last = (struct checkpoint){.size = c.size, .root = c.root};
+        checkpoint_is_cosigned_by(buf_bytes(&wire), origin, court->key, &cosigned) &&
+        parse_signed_checkpoint(buf_bytes(&wire), &note, &c))
+        court->last_cosigned = (struct checkpoint){.size = c.size, .root = c.root};
     else court->url[0] = 0;
 }
 
@@ -136,17 +136,18 @@ void quorum_head_fini(struct quorum_head *h)
     buf_fini(&h->note);
 }
 
-/* The signed checkpoints of one size, collected from all copies and courts. */
-struct notes {
+/* The signed checkpoints for one size of the log, collected from all log copies and courts. */
+struct signed_checkpoint_list {
     size_t     n;
     struct buf list[NOTES_MAX];
 };
-static void signed_checkpoints_fini(struct notes *all)
+static void signed_checkpoints_fini(struct signed_checkpoint_list *all)
 {
     for (size_t i = 0; i < COUNT_OF(all->list); i++) buf_fini(&all->list[i]);
 }
 
-static enum gz_err gather_signed_checkpoints(struct log_sides *s, uint64_t size, struct notes *out)
+static enum gz_err gather_signed_checkpoints(struct log_sides *s, uint64_t size,
+                                             struct signed_checkpoint_list *out)
 {
     char path[64];
     (void)snprintf(path, sizeof path, "checkpoint/%llu", (unsigned long long)size);
@@ -163,7 +164,8 @@ static enum gz_err gather_signed_checkpoints(struct log_sides *s, uint64_t size,
 
 /* Searches the signed checkpoints in `all` for a signature of `text` by `key`, and appends the
  * first such signature line. Appends nothing if there is none. */
-static enum gz_err append_signature_line_of_key(const struct key *key, const struct notes *all,
+static enum gz_err append_signature_made_by_key(const struct key                    *key,
+                                                const struct signed_checkpoint_list *all,
                                                 struct bytes text, struct buf *out)
 {
     for (size_t i = 0; i < all->n; i++) {
@@ -181,8 +183,9 @@ static enum gz_err append_signature_line_of_key(const struct key *key, const str
 
 /* Joins all signatures of the checkpoint `text` into one signed text. Returns GZ_MISSING if they do
  * not form a quorum. */
-static enum gz_err join_signatures(const struct policy *policy, const struct notes *all,
-                                   struct bytes text, struct quorum_head *out)
+static enum gz_err merge_checkpoint_signatures(const struct policy                 *policy,
+                                               const struct signed_checkpoint_list *all,
+                                               struct bytes text, struct quorum_head *out)
 {
     struct policy_quorum quorum = {0};
     struct note          note;
@@ -191,9 +194,9 @@ static enum gz_err join_signatures(const struct policy *policy, const struct not
     TRY(buf_add(&out->note, text));
     TRY(buf_add_byte(&out->note, '\n'));
     for (size_t i = 0; i < policy_count_logs(policy); i++)
-        TRY(append_signature_line_of_key(policy_log(policy, i), all, text, &out->note));
+        TRY(append_signature_made_by_key(policy_log(policy, i), all, text, &out->note));
     for (size_t i = 0; i < policy_count_witnesses(policy); i++)
-        TRY(append_signature_line_of_key(policy_witness(policy, i, NULL), all, text, &out->note));
+        TRY(append_signature_made_by_key(policy_witness(policy, i, NULL), all, text, &out->note));
     if (note_decode(buf_bytes(&out->note), &note) != GZ_OK ||
         policy_check_note(policy, &note, &quorum, NULL, &why) != GZ_OK)
         return GZ_MISSING;
@@ -204,16 +207,16 @@ static enum gz_err join_signatures(const struct policy *policy, const struct not
 
 enum gz_err log_sides_head_at(struct log_sides *s, uint64_t size, struct quorum_head *out)
 {
-    DEFER(signed_checkpoints_fini) struct notes all = {0};
+    DEFER(signed_checkpoints_fini) struct signed_checkpoint_list all = {0};
     TRY(gather_signed_checkpoints(s, size, &all));
     for (size_t i = 0; i < all.n; i++) {
         struct note       note;
         struct checkpoint c;
-        if (!read_checkpoint(buf_bytes(&all.list[i]), &note, &c) || c.size != size ||
+        if (!parse_signed_checkpoint(buf_bytes(&all.list[i]), &note, &c) || c.size != size ||
             !bytes_eq(c.origin, s->genesis.genesis.origin))
             continue;
-        const enum gz_err e =
-            join_signatures(policies_at(s->policies, size).policy, &all, note.text, out);
+        const enum gz_err e = merge_checkpoint_signatures(policies_at(s->policies, size).policy,
+                                                          &all, note.text, out);
         if (e == GZ_OK) out->checkpoint = (struct checkpoint){.size = size, .root = c.root};
         if (e != GZ_MISSING) return e;
     }
@@ -233,20 +236,20 @@ static enum gz_err keep_newer_quorum_checkpoint(struct log_sides *s, uint64_t si
     return GZ_OK;
 }
 
-/* Tries each checkpoint that the court stores between the newest one known to have a quorum and the
- * court's last one. */
-static enum gz_err try_court_checkpoints(struct log_sides                   *s,
-                                         const struct court_last_checkpoint *court,
-                                         struct quorum_head                 *best)
+/* Looks for a newer checkpoint with a quorum among those that this court stores, from the best one
+ * found so far up to the court's last one. */
+static enum gz_err search_court_for_quorum_checkpoint(struct log_sides                   *s,
+                                                      const struct court_last_checkpoint *court,
+                                                      struct quorum_head                 *best)
 {
-    for (uint64_t size = best->checkpoint.size; size < court->last.size;) {
+    for (uint64_t size = best->checkpoint.size; size < court->last_cosigned.size;) {
         DEFER(buf_fini) struct buf wire = {0};
         struct note                note;
         struct checkpoint          c;
         char                       path[64];
         (void)snprintf(path, sizeof path, "checkpoint?covers=%llu", (unsigned long long)size);
         if (fetch_signed_checkpoint(s, court->url, path, &wire) != GZ_OK ||
-            !read_checkpoint(buf_bytes(&wire), &note, &c) || c.size <= size)
+            !parse_signed_checkpoint(buf_bytes(&wire), &note, &c) || c.size <= size)
             return GZ_OK;
         size = c.size;
         TRY(keep_newer_quorum_checkpoint(s, size, best));
@@ -254,35 +257,36 @@ static enum gz_err try_court_checkpoints(struct log_sides                   *s,
     return GZ_OK;
 }
 
-/* A bank stores only checkpoints with a quorum, so its newest is enough. A court stores every
- * checkpoint that it cosigned, with or without a quorum, so each must be tried. */
+/* Finds the last checkpoint with a quorum. A bank stores only such checkpoints, so its newest is
+ * enough. A court stores every checkpoint that it cosigned, so each of those must be tried. */
 enum gz_err log_sides_last_head(struct log_sides *s, struct quorum_head *out)
 {
     for (size_t i = 0; i < s->courts_n; i++)
-        TRY(keep_newer_quorum_checkpoint(s, s->courts[i].last.size, out));
+        TRY(keep_newer_quorum_checkpoint(s, s->courts[i].last_cosigned.size, out));
     for (size_t i = 0; i < s->n; i++) {
         struct kept_checkpoint kept = {.size = UINT64_MAX};
         while (checkpoint_store_before(s->sides[i].store, kept.size, NULL, &kept) == GZ_OK &&
                kept.size > out->checkpoint.size)
             TRY(keep_newer_quorum_checkpoint(s, kept.size, out));
     }
-    for (size_t i = 0; i < s->courts_n; i++) TRY(try_court_checkpoints(s, &s->courts[i], out));
+    for (size_t i = 0; i < s->courts_n; i++)
+        TRY(search_court_for_quorum_checkpoint(s, &s->courts[i], out));
     return GZ_OK;
 }
 
-/* --- Queries on one copy ---------------------------------------------------------------------- */
+/* --- Queries on one copy of the log ----------------------------------------------------------- */
 
-bool log_side_has_checkpoint(const struct log_side *side, const struct checkpoint *c)
+bool log_copy_contains_checkpoint(const struct log_side *log_copy, const struct checkpoint *c)
 {
     struct hash root;
-    return c->size <= chain_size(side->chain) && chain_root(side->chain, c->size, &root) == GZ_OK &&
-           hash_eq(root, c->root);
+    return c->size <= chain_size(log_copy->chain) &&
+           chain_root(log_copy->chain, c->size, &root) == GZ_OK && hash_eq(root, c->root);
 }
 
 const struct log_side *log_sides_find(const struct log_sides *s, const struct checkpoint *c)
 {
     for (size_t i = 0; i < s->n; i++)
-        if (log_side_has_checkpoint(&s->sides[i], c)) return &s->sides[i];
+        if (log_copy_contains_checkpoint(&s->sides[i], c)) return &s->sides[i];
     return NULL;
 }
 
@@ -292,7 +296,7 @@ uint64_t log_side_common(const struct log_side *side, const struct log_side *wit
     while (same < size) {
         struct checkpoint middle = {.size = size - (size - same) / 2};
         if (chain_root(with->chain, middle.size, &middle.root) == GZ_OK &&
-            log_side_has_checkpoint(side, &middle))
+            log_copy_contains_checkpoint(side, &middle))
             same = middle.size;
         else size = middle.size - 1;
     }

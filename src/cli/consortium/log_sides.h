@@ -1,5 +1,5 @@
-/* Finds the last checkpoint ("head") that has a quorum, from several copies ("sides") of one log
- * and from the checkpoints that the courts report as cosigned. Only signatures are trusted. */
+/* Finds the last checkpoint that a quorum of courts cosigned. It compares several copies of one log
+ * (each a log_side) and the checkpoints that the courts report. Only signatures are trusted. */
 #pragma once
 #include "host/http_client.h"
 #include "log/checkpoint_store.h"
@@ -20,7 +20,8 @@ struct court_last_checkpoint {
     const struct key *key;
     /* The log's URL at this court; empty if the court did not answer. */
     char              url[LOG_SIDES_URL_SIZE];
-    struct checkpoint last; /* The last checkpoint that the court cosigned; size 0 if none. */
+    struct checkpoint
+        last_cosigned; /* The last checkpoint that the court cosigned; size 0 if none. */
 };
 struct log_sides {
     struct process_genesis       genesis;
@@ -40,11 +41,15 @@ enum gz_err log_sides_open(const char *genesis, const char *const *folders, size
 enum gz_err log_sides_ask_courts(struct log_sides *s);
 
 struct quorum_head {
-    /* The checkpoint, without the chain's name (origin). Size 0 means that none was found. */
+    /* The checkpoint that a quorum cosigned, with its origin (the log's name) left empty. Size 0
+     * means that none was found. */
     struct checkpoint checkpoint;
-    uint64_t          time;      /* When the quorum was reached. */
+    /* The time at which enough witnesses had cosigned the checkpoint to form a quorum. */
+    uint64_t          time;
     bool              is_of_all; /* Every witness has cosigned the checkpoint. */
-    struct buf        note; /* The checkpoint with the signature lines of all copies and courts. */
+    /* The checkpoint's text, followed by all signatures of it that were found in the log's copies
+     * and at the courts. */
+    struct buf        note;
 };
 /* Releases what the argument owns. Use with DEFER. */
 void        quorum_head_fini(struct quorum_head *h);
@@ -53,14 +58,15 @@ void        quorum_head_fini(struct quorum_head *h);
 enum gz_err log_sides_head_at(struct log_sides *s, uint64_t size, struct quorum_head *out);
 enum gz_err log_sides_last_head(struct log_sides *s, struct quorum_head *out);
 
-bool log_side_has_checkpoint(const struct log_side *side, const struct checkpoint *c);
+bool log_copy_contains_checkpoint(const struct log_side *log_copy, const struct checkpoint *c);
 /* Returns the first copy of the log that contains the checkpoint, or NULL. */
 const struct log_side *log_sides_find(const struct log_sides *s, const struct checkpoint *c);
-/* Returns how many leading entries the log copies `side` and `with` have in common, at most `size`.
+/* Returns how many leading entries two copies of the log have in common, at most `size`. The copy
  * `with` must have at least `size` entries. */
 uint64_t log_side_common(const struct log_side *side, const struct log_side *with, uint64_t size);
-/* An organisation's share of one copy of the log: how many entries it has from a given index on,
- * and the sequence number of its last submission before that index. */
+/* Summarises one organisation's entries in one copy of the log, relative to a given log index: the
+ * number of entries from that index on, and the sequence number of the last submission before
+ * it. */
 struct side_share {
     uint64_t entries, last_seq;
 };

@@ -1,2 +1,2 @@
-cli_sources += files('recognise.c')
+cli_sources += files('ocr_command.c')
 cli_deps += recognition

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 
 bool comparison_was_alone(const json_t *result)
 {

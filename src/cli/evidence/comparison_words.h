@@ -1,4 +1,5 @@
-/* Summarises a reconciliation in one sentence, which claims no more than was compared. */
+/* Summarises in one sentence a reconciliation of the bank's log with the courts' copies, without
+ * claiming more than was compared. */
 #pragma once
 #include <jansson.h>
 #include <stdbool.h>

@@ -9,13 +9,13 @@
 #include "cli/bank_client.h"
 #include "core/entry.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 
 enum { KINDS_MAX = 64, DAY_TEXT = 10 };
 
-/* --- The bank's records of the loan ----------------------------------------------------------- */
+/* --- Counting the bank's records of the loan to be destroyed ---------------------------------- */
 
-struct contents {
+struct loan_record_summary {
     size_t  n, kinds_n;
     int64_t first_ms, last_ms;
     struct {
@@ -24,7 +24,7 @@ struct contents {
     } kinds[KINDS_MAX];
 };
 
-static void count_record_of_kind(struct contents *c, const char *kind)
+static void count_record_of_kind(struct loan_record_summary *c, const char *kind)
 {
     size_t i = 0;
     while (i < c->kinds_n && strcmp(c->kinds[i].name, kind) != 0) i++;
@@ -34,7 +34,7 @@ static void count_record_of_kind(struct contents *c, const char *kind)
     c->kinds[i].n++;
 }
 
-static void count_records(struct contents *c, const json_t *records)
+static void add_records_to_summary(struct loan_record_summary *c, const json_t *records)
 {
     JSON_EACH(r, records) {
         const char   *kind = json_string_value(json_object_get(r, "kind"));
@@ -46,27 +46,28 @@ static void count_records(struct contents *c, const json_t *records)
     }
 }
 
-/* Finds the matter (the loan's handle) of a record. *matter is NULL if the bank has no such
- * record. */
-static enum gz_err find_matter(struct bank_client *bank, struct bytes record, json_t **answer,
-                               const char **matter)
+/* Finds the internal ID (handle) of the loan to which a record belongs. *loan_handle is NULL if the
+ * bank has no such record. */
+static enum gz_err find_loan_of_record(struct bank_client *bank, struct bytes record_id,
+                                       json_t **answer, const char **loan_handle)
 {
     DEFER(json_unref)
-    json_t *request = json_pack("{s:s, s:s%}", "by", "id", "value", record.p, record.n);
+    json_t *request = json_pack("{s:s, s:s%}", "by", "id", "value", record_id.p, record_id.n);
     TRY(bank_client_call(bank, "/control/find", request, answer));
     const json_t *first = json_array_get(json_object_get(*answer, "records"), 0);
-    *matter = json_string_value(json_object_get(first, "matter"));
+    *loan_handle = json_string_value(json_object_get(first, "matter"));
     return GZ_OK;
 }
 
 static enum gz_err count_records_to_destroy(struct bank_client         *bank,
-                                            const struct destroy_order *order, struct contents *out)
+                                            const struct destroy_order *order,
+                                            struct loan_record_summary *out)
 {
     DEFER(json_unref) json_t *found = NULL;
     DEFER(json_unref) json_t *request = json_pack("{s:s}", "by", "loan");
     const char               *matter = NULL;
     if (order->record.n > 0) {
-        TRY(find_matter(bank, order->record, &found, &matter));
+        TRY(find_loan_of_record(bank, order->record, &found, &matter));
         if (matter == NULL) return GZ_OK;
         json_object_set_new(request, "value", json_string(matter));
     } else
@@ -75,7 +76,7 @@ static enum gz_err count_records_to_destroy(struct bank_client         *bank,
     for (bool more = true; more;) {
         DEFER(json_unref) json_t *page = NULL;
         TRY(bank_client_call(bank, "/control/find", request, &page));
-        count_records(out, json_object_get(page, "records"));
+        add_records_to_summary(out, json_object_get(page, "records"));
         json_t *next = json_object_get(page, "next");
         more = json_is_integer(next);
         json_object_set(request, "after", next);
@@ -90,7 +91,7 @@ static const char *format_beijing_date(int64_t ms, char out[TIME_TEXT_SIZE])
     return out;
 }
 
-static void print_records_to_destroy(const struct contents *c)
+static void print_records_to_destroy(const struct loan_record_summary *c)
 {
     char first[TIME_TEXT_SIZE], last[TIME_TEXT_SIZE];
     if (c->n == 0) {
@@ -107,10 +108,11 @@ static void print_records_to_destroy(const struct contents *c)
     putchar('\n');
 }
 
-static enum gz_err print_records(const struct destroy_order *order, const char *socket)
+static enum gz_err fetch_and_print_records_to_destroy(const struct destroy_order *order,
+                                                      const char                 *socket)
 {
     DEFER(bank_client_close) struct bank_client *bank = NULL;
-    struct contents                              c = {0};
+    struct loan_record_summary                   c = {0};
     if (!bank_client_is_answered(socket)) {
         puts("  记录      银行进程无响应，无法列出；请先用 guzheng history 核对");
         return GZ_OK;
@@ -121,18 +123,18 @@ static enum gz_err print_records(const struct destroy_order *order, const char *
     return GZ_OK;
 }
 
-/* --- Printing the order ----------------------------------------------------------------------- */
+/* --- Printing the order to destroy a loan's data ---------------------------------------------- */
 
-static void print_text(const char *label, struct bytes text)
+static void print_labelled_line(const char *label, struct bytes text)
 {
     printf("  %s%.*s\n", label, (int)text.n, (const char *)text.p);
 }
 
-static void print_signers(const struct note *note)
+static void print_destruction_order_signers(const struct note *signed_order)
 {
-    struct bytes     lines = note->lines;
+    struct bytes     lines = signed_order->lines;
     struct note_line line;
-    while (note_next_line(&lines, &line)) print_text("已签名    ", line.name);
+    while (note_next_line(&lines, &line)) print_labelled_line("已签名    ", line.name);
 }
 
 enum gz_err order_words_print(const struct destroy_order *order, const struct note *note,
@@ -140,16 +142,16 @@ enum gz_err order_words_print(const struct destroy_order *order, const struct no
 {
     const struct date until = order->retention_until;
     puts("销毁指令：");
-    print_text("机构      ", order->organisation);
-    if (order->matter.n > 0) print_text("贷款      事项 ", order->matter);
-    else print_text("贷款      该证据编号所属的贷款：", order->record);
-    TRY(print_records(order, socket));
-    print_text("理由      ", order->reason);
-    print_text("依据      ", order->ground);
+    print_labelled_line("机构      ", order->organisation);
+    if (order->matter.n > 0) print_labelled_line("贷款      事项 ", order->matter);
+    else print_labelled_line("贷款      该证据编号所属的贷款：", order->record);
+    TRY(fetch_and_print_records_to_destroy(order, socket));
+    print_labelled_line("理由      ", order->reason);
+    print_labelled_line("依据      ", order->ground);
     printf("  保存期限  至 %04d-%02d-%02d\n", until.year, until.month, until.day);
     printf("  保全要求  %s    未办结的投诉  %s\n", order->no_legal_hold ? "无" : "有",
            order->no_open_grievance ? "无" : "有");
-    print_signers(note);
+    print_destruction_order_signers(note);
     puts("执行之后，本机构所存的该笔贷款的全部内容，连同所有备份中的，任何人均无法再读取，"
          "不可恢复。\n"
          "已出具的证书与链上的证明仍然有效。");

@@ -6,7 +6,8 @@
 /* Prints the problems in the bank's status, and returns how many need attention (the lines that
  * begin with "! "). */
 unsigned status_print_advice(const json_t *status);
-/* Prints the alarms of a status that has only alarms, and returns how many need attention. */
+/* Prints the alarms from a status response that contains only alarms, and returns how many need
+ * attention. */
 unsigned status_print_alarms(const json_t *status);
 /* status_time formats Beijing time as "2026-12-22 01:42:10". */
 enum { STATUS_TIME_SIZE = 24 };

@@ -1,20 +1,20 @@
-/* guzheng papers: prints a suit's court documents row by row, or the errors that block filing. See
- * docs/dev/documents.md. */
+/* guzheng papers: prints a lawsuit's court documents as rows of text, or the validation errors that
+ * prevent filing it. See docs/dev/documents.md. */
 #include <stdio.h>
 #include <string.h>
 
 #include "base/text.h"
 #include "cli/commands.h"
-#include "cli/usage.h"
+#include "cli/print_usage_error.h"
 #include "document/court_document_pdf.h"
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/memory.h"
-#include "host/options.h"
+#include "host/command_line_options.h"
 #include "host/stream.h"
-#include "litigation/document_from_template.h"
-#include "litigation/suit_check.h"
-#include "litigation/suit_read.h"
+#include "litigation/court_document_generator.h"
+#include "litigation/suit_check_rules.h"
+#include "litigation/suit_json_reader.h"
 
 enum {
     STATUS_REFUSED = 1,
@@ -52,21 +52,21 @@ static const struct court_document_choice {
     {"site", PAPER_SITE},
 };
 
-struct options {
+struct suit_documents_command_options {
     const struct court_document_choice
-               *paper; /* The document to print; NULL for the `check` subcommand. */
+               *document; /* The document to print; NULL for the `check` subcommand. */
     /* The file with the complaint form's template; NULL for the built-in form. */
-    const char *form;
-    const char *pdf; /* The PDF to write; NULL to print rows on standard output. */
+    const char *form_template_path;
+    const char *pdf_path; /* The PDF to write; NULL to print rows on standard output. */
     bool        json;
 };
 
 /* A parsed suit. Everything derived from it is allocated in `arena`. */
 struct parsed_suit_input {
-    struct buf          text, form;
-    struct arena        arena;
-    struct suit_defects defects;
-    struct suit_facts   facts;
+    struct buf                    text, form;
+    struct arena                  arena;
+    struct suit_document_problems defects;
+    struct suit_facts             facts;
 };
 
 static void parsed_suit_input_fini(struct parsed_suit_input *s)
@@ -76,11 +76,11 @@ static void parsed_suit_input_fini(struct parsed_suit_input *s)
     memory_unmap_arena(&s->arena);
 }
 
-/* --- Reading the suit ------------------------------------------------------------------------- */
+/* --- Reading the lawsuit's JSON from standard input ------------------------------------------- */
 
 /* Reads standard input. Stops once the size limit is exceeded, which is enough for the parser to
  * refuse the input. */
-static enum gz_err read_input(struct buf *out)
+static enum gz_err read_stdin_up_to_limit(struct buf *out)
 {
     while (out->n <= SUIT_JSON_MAX) {
         TRY(buf_reserve(out, READ_SIZE));
@@ -98,18 +98,19 @@ static const char *explain_bad_json(struct bytes text)
     return "案件数据不是完整的 JSON 对象，请核对括号、引号和逗号；用 json_pp 可找到出错处 (no JSON)";
 }
 
-static int refuse_suit(const char *why)
+static int print_suit_input_error(const char *why)
 {
     fprintf(stderr, "guzheng papers: %s\n", why);
     return STATUS_REFUSED;
 }
 
-static int print_suit_failure(enum gz_err e)
+static int print_size_or_io_error(enum gz_err e)
 {
     if (e == GZ_MEMORY)
-        return refuse_suit("案件数据过大，内存不足；请缩短重复的长文字或分案 (out of memory)");
+        return print_suit_input_error(
+            "案件数据过大，内存不足；请缩短重复的长文字或分案 (out of memory)");
     if (e == GZ_LIMIT)
-        return refuse_suit("案件数据超过上限（8 MB 或五十万个值），请分案 (too large)");
+        return print_suit_input_error("案件数据超过上限（8 MB 或五十万个值），请分案 (too large)");
     fputs("guzheng papers: 输入或输出失败 (input or output failed)\n", stderr);
     return STATUS_FAILED;
 }
@@ -117,65 +118,68 @@ static int print_suit_failure(enum gz_err e)
 /* Reads and parses the suit. Returns STATUS_OK, or the exit status of a failure. */
 static int read_suit_from_stdin(struct parsed_suit_input *s)
 {
-    enum gz_err e = read_input(&s->text);
-    if (e != GZ_OK) return print_suit_failure(e);
-    s->arena = memory_map_arena(suit_arena_size(s->text.n));
+    enum gz_err e = read_stdin_up_to_limit(&s->text);
+    if (e != GZ_OK) return print_size_or_io_error(e);
+    s->arena = memory_map_arena(suit_json_arena_size(s->text.n));
     s->defects.arena = &s->arena;
-    e = s->arena.p == NULL ? GZ_MEMORY : suit_read(buf_bytes(&s->text), &s->defects, &s->facts);
-    if (e == GZ_MALFORMED) return refuse_suit(explain_bad_json(buf_bytes(&s->text)));
-    return e == GZ_OK ? STATUS_OK : print_suit_failure(e);
+    e = s->arena.p == NULL ? GZ_MEMORY
+                           : suit_read_from_json(buf_bytes(&s->text), &s->defects, &s->facts);
+    if (e == GZ_MALFORMED) return print_suit_input_error(explain_bad_json(buf_bytes(&s->text)));
+    return e == GZ_OK ? STATUS_OK : print_size_or_io_error(e);
 }
 
-/* --- Writing the output ----------------------------------------------------------------------- */
+/* --- Writing the lawsuit's documents and errors ----------------------------------------------- */
 
 static int write_buffer_to_stdout(const struct buf *out)
 {
     const bool is_done = stream_write(stdout, out) && fflush(stdout) == 0;
-    return is_done ? STATUS_OK : print_suit_failure(GZ_IO);
+    return is_done ? STATUS_OK : print_size_or_io_error(GZ_IO);
 }
 
-static int check_suit(struct parsed_suit_input *s)
+static int validate_suit_and_print_errors(struct parsed_suit_input *s)
 {
     DEFER(buf_fini) struct buf out = {0};
-    enum gz_err                e = suit_check(&s->facts, &s->defects);
-    if (e == GZ_OK) e = suit_defects_format_as_lines(&s->defects, &out);
-    if (e != GZ_OK) return print_suit_failure(e);
+    enum gz_err                e = suit_check_all_rules(&s->facts, &s->defects);
+    if (e == GZ_OK) e = suit_problems_format_as_lines(&s->defects, &out);
+    if (e != GZ_OK) return print_size_or_io_error(e);
     const int status = write_buffer_to_stdout(&out);
-    return status == STATUS_OK && s->defects.stops > 0 ? STATUS_REFUSED : status;
+    return status == STATUS_OK && s->defects.blocking_n > 0 ? STATUS_REFUSED : status;
 }
 
-static int say_defects(const struct parsed_suit_input *s)
+static int print_suit_validation_errors(const struct parsed_suit_input *s)
 {
     DEFER(buf_fini) struct buf out = {0};
-    const enum gz_err          e = suit_defects_format_as_lines(&s->defects, &out);
-    if (e != GZ_OK) return print_suit_failure(e);
+    const enum gz_err          e = suit_problems_format_as_lines(&s->defects, &out);
+    if (e != GZ_OK) return print_size_or_io_error(e);
     fprintf(stderr, "guzheng papers: 案件数据有缺漏，未生成文书 (the suit is incomplete):\n%.*s",
             (int)out.n, (const char *)out.p);
     return STATUS_REFUSED;
 }
 
-/* Warns if errors still block filing the suit. Its documents are output anyway, as drafts. */
+/* Warns if validation errors still prevent filing the lawsuit. Its documents are output anyway, as
+ * drafts. */
 static int warn_if_filing_is_blocked(struct parsed_suit_input *s)
 {
-    const enum gz_err e = suit_check(&s->facts, &s->defects);
-    if (e != GZ_OK) return print_suit_failure(e);
-    if (s->defects.stops > 0)
+    const enum gz_err e = suit_check_all_rules(&s->facts, &s->defects);
+    if (e != GZ_OK) return print_size_or_io_error(e);
+    if (s->defects.blocking_n > 0)
         fprintf(stderr,
                 "guzheng papers: 有 %zu 项核对未通过，文书暂不能提交，见 guzheng papers check "
                 "(a draft: checks failed)\n",
-                s->defects.stops);
+                s->defects.blocking_n);
     return STATUS_OK;
 }
 
-static int report_complaint_form_error(const struct parsed_suit_input *s, const struct options *o,
-                                       const struct template_error *fault)
+static int report_complaint_form_error(const struct parsed_suit_input              *s,
+                                       const struct suit_documents_command_options *o,
+                                       const struct template_error                 *fault)
 {
     DEFER(buf_fini) struct buf versions = {0};
-    if (fault->words != NULL)
+    if (fault->message != NULL)
         fprintf(stderr, "guzheng papers: %s 第 %zu 行起：%s：%.*s (the form is wrong here)\n",
-                o->form, fault->line, fault->words, (int)fault->what.n,
-                (const char *)fault->what.p);
-    else if (complaint_template_list_versions(&versions) == GZ_OK)
+                o->form_template_path, fault->line, fault->message, (int)fault->offending_text.n,
+                (const char *)fault->offending_text.p);
+    else if (complaint_template_append_version_list(&versions) == GZ_OK)
         fprintf(stderr,
                 "guzheng papers: 没有 %.*s 版的起诉状表格，form 可填：%.*s (no such form)\n",
                 (int)s->facts.form.n, (const char *)s->facts.form.p, (int)versions.n,
@@ -183,12 +187,12 @@ static int report_complaint_form_error(const struct parsed_suit_input *s, const 
     return STATUS_REFUSED;
 }
 
-static int write_pdf(const struct paper *p, const char *path)
+static int write_court_document_pdf_file(const struct paper *p, const char *path)
 {
     DEFER(fonts_close) struct fonts *fonts = NULL;
     DEFER(buf_fini) struct buf       pdf = {0}, why = {0};
     enum gz_err                      e = fonts_open(NULL, &fonts, &why);
-    if (e == GZ_OK) e = paper_render_pdf(fonts, p, &pdf);
+    if (e == GZ_OK) e = court_document_render_pdf(fonts, p, &pdf);
     if (e == GZ_OK) e = file_replace(path, buf_bytes(&pdf), PDF_MODE);
     if (e == GZ_OK) return STATUS_OK;
     fprintf(stderr, "guzheng papers: %s：%.*s%s\n", path, (int)why.n,
@@ -196,36 +200,40 @@ static int write_pdf(const struct paper *p, const char *path)
     return STATUS_FAILED;
 }
 
-static int output_court_document(struct parsed_suit_input *s, const struct options *o)
+static int output_court_document(struct parsed_suit_input                    *s,
+                                 const struct suit_documents_command_options *o)
 {
     DEFER(buf_fini) struct buf     out = {0};
-    const enum court_document_kind kind = o->paper->kind;
+    const enum court_document_kind kind = o->document->kind;
     struct document_template       form;
     struct template_error          fault = {0};
     struct paper                   paper;
-    if (s->defects.n > 0) return say_defects(s);
+    if (s->defects.n > 0) return print_suit_validation_errors(s);
     const struct bytes own = buf_bytes(&s->form);
     enum gz_err e = document_template_load(kind, s->facts.form, own, &s->arena, &form, &fault);
-    if (e == GZ_OK && o->form != NULL) e = document_template_check(&form, &s->arena, &fault);
+    if (e == GZ_OK && o->form_template_path != NULL)
+        e = document_template_check(&form, &s->arena, &fault);
     if (e == GZ_OK) e = document_make_for_suit(kind, &form, &s->facts, &s->arena, &paper, &fault);
     if (e == GZ_MISSING || e == GZ_MALFORMED) return report_complaint_form_error(s, o, &fault);
-    if (e == GZ_OK && o->pdf == NULL)
+    if (e == GZ_OK && o->pdf_path == NULL)
         e = o->json ? court_document_to_json(&paper, &out)
                     : court_document_to_plain_text(&paper, &out);
-    if (e != GZ_OK) return print_suit_failure(e);
-    const int status = o->pdf != NULL ? write_pdf(&paper, o->pdf) : write_buffer_to_stdout(&out);
+    if (e != GZ_OK) return print_size_or_io_error(e);
+    const int status = o->pdf_path != NULL ? write_court_document_pdf_file(&paper, o->pdf_path)
+                                           : write_buffer_to_stdout(&out);
     return status == STATUS_OK ? warn_if_filing_is_blocked(s) : status;
 }
 
-/* --- The command line ------------------------------------------------------------------------- */
+/* --- Parsing the command-line arguments ------------------------------------------------------- */
 
-/* Selects the document by its name. Returns false if the command line is invalid. */
-static bool select_document_by_name(const char *name, struct options *o)
+/* Sets o->document to the court document with this name; the name "check" selects none. Returns
+ * false for an unknown name, or for "check" with an output option. */
+static bool select_document_by_name(const char *name, struct suit_documents_command_options *o)
 {
     for (size_t i = 0; i < COUNT_OF(papers); i++)
-        if (strcmp(name, papers[i].name) == 0) o->paper = &papers[i];
-    return o->paper != NULL ||
-           (strcmp(name, "check") == 0 && !o->json && o->form == NULL && o->pdf == NULL);
+        if (strcmp(name, papers[i].name) == 0) o->document = &papers[i];
+    return o->document != NULL || (strcmp(name, "check") == 0 && !o->json &&
+                                   o->form_template_path == NULL && o->pdf_path == NULL);
 }
 
 static int read_form_template_file(const char *path, struct buf *out)
@@ -241,21 +249,21 @@ static int read_form_template_file(const char *path, struct buf *out)
 int command_papers(int argc, char **argv)
 {
     DEFER(parsed_suit_input_fini) struct parsed_suit_input s = {0};
-    struct options                                         o = {0};
+    struct suit_documents_command_options                  o = {0};
     bool                                                   is_help = false;
 
     const struct command_option options[] = {{"json", .flag = &o.json},
-                                             {"form", .text = &o.form},
-                                             {"pdf", .text = &o.pdf},
-                                             {"help", .flag = &is_help, .is_final = true},
+                                             {"form", .text = &o.form_template_path},
+                                             {"pdf", .text = &o.pdf_path},
+                                             {"help", .flag = &is_help, .stops_parsing = true},
                                              {0}};
-    if (!options_parse(argc, argv, options)) return refuse_usage(usage);
+    if (!options_parse(argc, argv, options)) return print_usage_and_fail(usage);
     if (is_help) return fputs(usage, stdout) < 0;
-    if (optind + 1 != argc || (o.json && o.pdf != NULL) ||
+    if (optind + 1 != argc || (o.json && o.pdf_path != NULL) ||
         !select_document_by_name(argv[optind], &o))
-        return refuse_usage(usage);
-    int status = read_form_template_file(o.form, &s.form);
+        return print_usage_and_fail(usage);
+    int status = read_form_template_file(o.form_template_path, &s.form);
     if (status == STATUS_OK) status = read_suit_from_stdin(&s);
     if (status != STATUS_OK) return status;
-    return o.paper == NULL ? check_suit(&s) : output_court_document(&s, &o);
+    return o.document == NULL ? validate_suit_and_print_errors(&s) : output_court_document(&s, &o);
 }

@@ -1,7 +1,6 @@
-/* Start-up code that is linked only into the executable of the self-contained release archive. The
- * bundled libraries are Debian's and would look for their data at Debian's paths, where other
- * systems have nothing or another version. The environment is left unchanged, because the system
- * programs that we start inherit it. */
+/* Start-up code that is linked only into the self-contained release. That release bundles Debian's
+ * libraries, which look for their data files at Debian's paths. Other systems lack those files or
+ * have other versions. The environment is left unchanged, because child processes inherit it. */
 #include <fontconfig/fontconfig.h>
 #include <iconv.h>
 #include <stdlib.h>
@@ -9,7 +8,7 @@
 /* Loads the bundled GB18030 module of iconv. Only GCONV_PATH can redirect iconv, and glibc reads it
  * once. The converter stays open, so that an upgrade cannot swap the module under a running
  * process. */
-__attribute__((constructor)) static void archive_load_charsets(void)
+__attribute__((constructor)) static void load_bundled_charset_module(void)
 {
     char *const before = getenv("GCONV_PATH"); /* Stays valid: setenv never frees the old value. */
     (void)setenv("GCONV_PATH", ARCHIVE_LIBRARIES "/gconv", 1);
@@ -20,7 +19,7 @@ __attribute__((constructor)) static void archive_load_charsets(void)
 
 /* Our PDFs use only the bundled fonts, but Pango would read /etc/fonts unless a Fontconfig
  * configuration is already set. This sets an empty one. */
-__attribute__((constructor)) static void archive_ignore_system_fonts(void)
+__attribute__((constructor)) static void disable_system_fonts(void)
 {
     FcConfig *none = FcConfigCreate();
     if (none == NULL) return;

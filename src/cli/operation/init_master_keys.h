@@ -1,23 +1,24 @@
 /* The master keys of a new bank or court platform: their folders, and their creation. */
 #pragma once
-#include "cli/operation/init_options.h"
+#include "cli/operation/init_command_options.h"
 
 #define INIT_MASTER_KEYS_USAGE                                                                     \
     "  --keys         生成主密钥的目录，须已存在，且只供本进程使用；"       \
     "其中已有的主密钥沿用\n"                                                             \
     "  --identity-keys  身份库主密钥另行存放的目录，要求同上；默认与业务库主密钥在一处\n"
 
-struct init_master_keys {
-    const char *role; /* "bank" or "court" */
-    const char *home; /* The folder of config.yaml. */
+struct master_key_setup {
+    const char *process_type;  /* The type of process: "bank" or "court". */
+    const char *config_folder; /* The folder of config.yaml. */
     /* True if a database exists. A missing master key is then an error, because a new key could not
      * decrypt the data. */
-    bool        has_data;
+    bool        has_database;
 };
 
 /* Checks the folders of --keys and --identity-keys in `values`, and makes their paths absolute. */
-enum gz_err init_master_keys_check_folders(struct init_run *r, json_t *values);
-/* Creates both master keys, keeping any that exist. Adds the template values master_key and
- * identity_master_key for config.yaml, and the same names with "_file" for messages. */
-enum gz_err init_master_keys_write(struct init_run *r, const struct init_master_keys *m,
-                                   json_t *values);
+enum gz_err init_master_keys_check_folders(struct init_transaction *r, json_t *values);
+/* Creates the two master keys, for business data and for identity data, unless they exist. Adds
+ * their paths to the template values: master_key and identity_master_key for config.yaml, and
+ * master_key_file and identity_master_key_file for messages. */
+enum gz_err init_master_keys_create(struct init_transaction *r, const struct master_key_setup *m,
+                                    json_t *values);

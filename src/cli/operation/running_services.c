@@ -28,12 +28,12 @@ static void read_proc_file(long pid, const char *name, char text[PROC_TEXT_SIZE]
 
 /* Parses the process's command line. Returns false unless the process is one of Guzheng's five
  * long-running services. */
-static bool read_service_command_line(struct running_service *copy)
+static bool read_service_command_line(struct running_service *service)
 {
     static const char *const lasting[] = {"bank", "court", "witness", "node", "robot"};
-    char                     words[PROC_TEXT_SIZE];
-    read_proc_file(copy->pid, "cmdline", words);
-    const char *command = words + strlen(words) + 1;
+    char                     cmdline[PROC_TEXT_SIZE];
+    read_proc_file(service->pid, "cmdline", cmdline);
+    const char *command = cmdline + strlen(cmdline) + 1;
     if (*command == 0) return false;
     const char *config = command + strlen(command) + 1;
     if (strcmp(config, "--config") == 0 || strncmp(config, "--config=", sizeof "--config") == 0)
@@ -41,53 +41,56 @@ static bool read_service_command_line(struct running_service *copy)
     else return false;
     for (size_t i = 0; i < COUNT_OF(lasting); i++) {
         if (strcmp(command, lasting[i]) != 0) continue;
-        (void)snprintf(copy->command, sizeof copy->command, "%s", lasting[i]);
-        (void)snprintf(copy->config, sizeof copy->config, "%.1023s", config);
+        (void)snprintf(service->command, sizeof service->command, "%s", lasting[i]);
+        (void)snprintf(service->config, sizeof service->config, "%.1023s", config);
         return true;
     }
     return false;
 }
 
-static void read_systemd_unit_name(struct running_service *copy)
+static void read_systemd_unit_name(struct running_service *service)
 {
     char groups[PROC_TEXT_SIZE];
-    read_proc_file(copy->pid, "cgroup", groups);
+    read_proc_file(service->pid, "cgroup", groups);
     const char *unit = strstr(groups, "/guzheng-");
     const char *end = unit == NULL ? NULL : strstr(unit, ".service\n");
     if (end != NULL)
-        (void)snprintf(copy->unit, sizeof copy->unit, "%.*s", (int)(end - unit - 1), unit + 1);
+        (void)snprintf(service->unit, sizeof service->unit, "%.*s", (int)(end - unit - 1),
+                       unit + 1);
 }
 
 /* Searches the executable for its version marker, without running it. All builds without the marker
  * are version 0.1.0. */
-static void read_version(const char *exe, struct version *out)
+static void read_version_from_executable(const char *exe, struct build_version *out)
 {
     DEFER(buf_fini) struct buf program = {0};
     const bool                 is_read = file_read(exe, PROGRAM_SIZE_MAX, &program) == GZ_OK;
-    *out = is_read ? (struct version){.number = "0.1.0"} : (struct version){.number = "?"};
+    *out =
+        is_read ? (struct build_version){.number = "0.1.0"} : (struct build_version){.number = "?"};
     if (is_read) (void)version_find_in_executable(buf_bytes(&program), out);
 }
 
-/* Returns GZ_MISSING if the process is not a service started from the executable `place`, and
+/* Returns GZ_MISSING if the process is not a service started from the executable `exe_path`, and
  * GZ_DENIED if it may be one but cannot be inspected. */
-static enum gz_err inspect_running_service(const char *place, struct running_service *copy)
+static enum gz_err inspect_running_service(const char *exe_path, struct running_service *service)
 {
     char exe[PROC_PATH_SIZE], target[PATH_MAX] = "", name[PROC_TEXT_SIZE];
-    if (!read_service_command_line(copy)) return GZ_MISSING;
-    (void)snprintf(exe, sizeof exe, "/proc/%ld/exe", copy->pid);
+    if (!read_service_command_line(service)) return GZ_MISSING;
+    (void)snprintf(exe, sizeof exe, "/proc/%ld/exe", service->pid);
     if (readlink(exe, target, sizeof target - 1) < 0) {
         const bool is_denied = errno == EACCES;
-        read_proc_file(copy->pid, "comm", name);
+        read_proc_file(service->pid, "comm", name);
         return is_denied && strcmp(name, "guzheng\n") == 0 ? GZ_DENIED : GZ_MISSING;
     }
-    if (strncmp(target, place, strlen(place)) != 0) return GZ_MISSING;
-    /* The kernel appends " (deleted)" to a removed file. dpkg first renames the old file. */
-    const char *rest = target + strlen(place);
-    copy->is_replaced = strcmp(rest, " (deleted)") == 0 || strncmp(rest, ".dpkg-", 6) == 0;
-    if (*rest != 0 && !copy->is_replaced) return GZ_MISSING;
-    copy->version = *version_own();
-    if (copy->is_replaced) read_version(exe, &copy->version);
-    read_systemd_unit_name(copy);
+    if (strncmp(target, exe_path, strlen(exe_path)) != 0) return GZ_MISSING;
+    /* Detect an executable that an upgrade has replaced. Its path in /proc then ends in "
+     * (deleted)", or has a ".dpkg-" suffix because dpkg renamed the old file. */
+    const char *rest = target + strlen(exe_path);
+    service->is_replaced = strcmp(rest, " (deleted)") == 0 || strncmp(rest, ".dpkg-", 6) == 0;
+    if (*rest != 0 && !service->is_replaced) return GZ_MISSING;
+    service->version = *version_own();
+    if (service->is_replaced) read_version_from_executable(exe, &service->version);
+    read_systemd_unit_name(service);
     return GZ_OK;
 }
 
@@ -98,17 +101,17 @@ static int is_pid_directory(const struct dirent *entry)
 
 enum gz_err running_services_visit(enum gz_err (*visit)(void                         *ctx,
                                                         const struct running_service *copy),
-                                   void *ctx, size_t *hidden)
+                                   void *ctx, size_t *hidden_n)
 {
     DEFER(folder_list_fini) struct folder_list all = {0};
-    char                                       place[PATH_MAX] = "";
-    *hidden = 0;
-    if (readlink("/proc/self/exe", place, sizeof place - 1) < 0) return GZ_IO;
+    char                                       exe_path[PATH_MAX] = "";
+    *hidden_n = 0;
+    if (readlink("/proc/self/exe", exe_path, sizeof exe_path - 1) < 0) return GZ_IO;
     TRY(folder_list_read("/proc", is_pid_directory, &all));
     for (int i = 0; i < all.n; i++) {
         struct running_service copy = {.pid = strtol(all.entries[i]->d_name, NULL, 10)};
-        const enum gz_err      e = inspect_running_service(place, &copy);
-        *hidden += e == GZ_DENIED;
+        const enum gz_err      e = inspect_running_service(exe_path, &copy);
+        *hidden_n += e == GZ_DENIED;
         if (e == GZ_OK) TRY(visit(ctx, &copy));
     }
     return GZ_OK;

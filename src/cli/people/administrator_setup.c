@@ -6,20 +6,20 @@
 #include <unistd.h>
 
 #include "app/audit_entry.h"
-#include "app/people/staff_form.h"
+#include "app/people/staff_account_form.h"
 #include "app/people/staff_password.h"
 #include "app/people/staff_sign_in.h"
 #include "base/refusal.h"
 #include "cli/commands.h"
-#include "cli/people/borrower_name.h"
+#include "cli/people/borrower_account_name.h"
 #include "cli/read_password.h"
-#include "cli/usage.h"
+#include "cli/print_usage_error.h"
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
-#include "host/options.h"
+#include "host/command_line_options.h"
 #include "process/court_config.h"
 #include "process/directory_config.h"
 #include "process/pair_config.h"
@@ -41,14 +41,14 @@ static const char people_usage[] =
     "  各项均从标准输入读取，每项一行。\n"
     "退出码：0 完成，1 被拒绝，2 参数错误\n";
 
-struct people_arguments {
-    const char               *config, *rescued;
-    struct staff_organisation site;
+struct admin_setup_context {
+    const char               *config, *login_to_reset;
+    struct staff_organisation organisation;
     struct db                *db;
     struct buf               *why;
 };
 
-/* --- begin ------------------------------------------------------------------------------------ */
+/* --- Creating the first administrators -------------------------------------------------------- */
 
 static unsigned qr_is_dark_at(const struct qr *qr, int x, int y)
 {
@@ -72,22 +72,23 @@ static void show_totp_enrolment_qr(const struct totp_enrolment *shown)
     (void)fflush(stdout);
 }
 
-static enum gz_err prompt_administrator_details(const struct people_arguments *o, enum role role,
+static enum gz_err prompt_administrator_details(const struct admin_setup_context *o, enum role role,
                                                 struct staff_form_answers *out)
 {
     static const char *const questions[][2] = {
         {"person", "姓名"}, {"number", "工号"}, {"name", "登录名"}};
     DEFER(json_unref) json_t *body = json_pack("{ss}", "role", role_name(role));
-    json_member_set(body, "unit", o->site.house);
+    json_member_set(body, "unit", o->organisation.top_unit);
     for (size_t i = 0; i < COUNT_OF(questions); i++) {
         DEFER(buf_fini) struct buf line = {0};
         TRY(shown_input_read(questions[i][1], &line, o->why));
         json_member_set(body, questions[i][0], buf_bytes(&line));
     }
-    return staff_form_read(&o->site, ACCOUNT_BEGIN, body, out, o->why);
+    return staff_form_read(&o->organisation, ACCOUNT_CREATE_FIRST, body, out, o->why);
 }
 
-static enum gz_err prompt_new_password_and_totp(const struct people_arguments *o, struct staff *s,
+static enum gz_err prompt_new_password_and_totp(const struct admin_setup_context *o,
+                                                struct staff_member              *s,
                                                 char hash[PASSWORD_HASH_SIZE])
 {
     DEFER(password_input_fini) struct buf password = {0}, repeated = {0}, code = {0};
@@ -97,19 +98,19 @@ static enum gz_err prompt_new_password_and_totp(const struct people_arguments *o
     if (!bytes_eq(buf_bytes(&password), buf_bytes(&repeated)))
         return refuse(o->why, GZ_MALFORMED, "两次输入的密码不一致");
     TRY(staff_password_check_and_hash(o->db, s, buf_bytes(&password), hash, o->why));
-    TRY(second_factor_enrol(s, &shown));
+    TRY(staff_enrol_totp_secret(s, &shown));
     show_totp_enrolment_qr(&shown);
     TRY(shown_input_read("动态口令", &code, o->why));
     /* Clear the screen, so that the next person cannot see this secret. */
     if (isatty(STDOUT_FILENO) == 1) fputs("\033[H\033[2J\033[3J", stdout);
-    if (second_factor_check(s, buf_bytes(&code), clock_now()) == TOTP_GOOD) return GZ_OK;
+    if (staff_verify_totp_code(s, buf_bytes(&code), clock_now()) == TOTP_GOOD) return GZ_OK;
     return refuse(o->why, GZ_DENIED, "动态口令不符：请核对手机与服务器的时间，再次执行本命令");
 }
 
-static enum gz_err create_first_administrator(const struct people_arguments *o, enum role role)
+static enum gz_err create_first_administrator(const struct admin_setup_context *o, enum role role)
 {
     struct staff_form_answers answers;
-    struct staff              s;
+    struct staff_member       s;
     char                      hash[PASSWORD_HASH_SIZE];
     printf("请%s本人输入，其他人员请回避。\n", role_label(role));
     TRY(prompt_administrator_details(o, role, &answers));
@@ -117,7 +118,7 @@ static enum gz_err create_first_administrator(const struct people_arguments *o, 
     TRY(prompt_new_password_and_totp(o, &s, hash));
     DEFER(staff_change_context_fini)
     struct staff_change_context office = {
-        .db = o->db, .now = clock_now(), .house.name = o->site.house};
+        .db = o->db, .now = clock_now(), .roster.name = o->organisation.top_unit};
     DB_BEGIN(o->db);
     TRY(staff_change_load_accounts(&office));
     TRY(staff_apply_account_event(&office, &s, answers.event, o->why));
@@ -126,9 +127,10 @@ static enum gz_err create_first_administrator(const struct people_arguments *o, 
     return db_commit(o->db);
 }
 
-/* Sets `people: named` in the configuration file. The file keeps its other lines, its mode and its
- * owner, and stays unchanged if the result would be invalid. */
-static enum gz_err write_real_name_mode_to_config(const struct config *config)
+/* Turns on real-name staff accounts by setting `people: named` in the configuration file. The file
+ * keeps its other lines, its mode and its owner, and stays unchanged if the result would be
+ * invalid. */
+static enum gz_err enable_real_name_accounts_in_config(const struct config *config)
 {
     const struct config_source        source = config_source(config);
     DEFER(config_free) struct config *checked = NULL;
@@ -150,21 +152,21 @@ static enum gz_err write_real_name_mode_to_config(const struct config *config)
     return chown(path, was.st_uid, was.st_gid) == 0 ? GZ_OK : GZ_IO;
 }
 
-static enum gz_err create_initial_administrators(const struct people_arguments *o,
-                                                 const struct config           *config)
+static enum gz_err create_initial_administrators(const struct admin_setup_context *o,
+                                                 const struct config              *config)
 {
     static const enum role roles[] = {ROLE_OPERATOR, ROLE_SECURITY, ROLE_AUDITOR};
     DEFER(staff_change_context_fini) struct staff_change_context office = {.db = o->db};
     TRY(staff_change_load_accounts(&office));
     for (size_t i = 0; i < COUNT_OF(roles); i++) {
-        if ((office.house.had_roles & STEP_BIT(roles[i])) == 0)
+        if ((office.roster.roles_ever_used & STEP_BIT(roles[i])) == 0)
             TRY(create_first_administrator(o, roles[i]));
         printf("%s已有账号。\n", role_label(roles[i]));
     }
-    TRY(sign_in_mode_require_real_names(o->db, clock_now()));
+    TRY(require_real_name_accounts(o->db, clock_now()));
     puts("实名管理已启用，无须重启服务。请由安全管理员登录页面，登记各人的培训。");
     if (strcmp(config_text(config, "people"), "named") != 0 &&
-        write_real_name_mode_to_config(config) != GZ_OK)
+        enable_real_name_accounts_in_config(config) != GZ_OK)
         return refusef(o->why, GZ_IO, "实名管理已启用，但无法改写 %s：请手工加入 people: named",
                        o->config);
     puts("配置已设为 people: named。");
@@ -173,9 +175,10 @@ static enum gz_err create_initial_administrators(const struct people_arguments *
     return GZ_OK;
 }
 
-/* --- rescue ----------------------------------------------------------------------------------- */
+/* --- Emergency reset of an administrator's account -------------------------------------------- */
 
-static enum gz_err sign_in_reset_approver(const struct people_arguments *o, struct account *who)
+static enum gz_err authenticate_reset_approver(const struct admin_setup_context *o,
+                                               struct account                   *approver)
 {
     DEFER(password_input_fini) struct buf user = {0}, password = {0}, code = {0};
     TRY(shown_input_read("办理人的登录名", &user, o->why));
@@ -183,45 +186,45 @@ static enum gz_err sign_in_reset_approver(const struct people_arguments *o, stru
     TRY(shown_input_read("动态口令", &code, o->why));
     const struct credentials c = {buf_bytes(&user), buf_bytes(&password), buf_bytes(&code),
                                   .may_be_expired = true};
-    return staff_sign_in(o->db, &c, clock_now(), who, o->why);
+    return staff_sign_in(o->db, &c, clock_now(), approver, o->why);
 }
 
-static enum gz_err emergency_reset_account(const struct people_arguments *o)
+static enum gz_err emergency_reset_account(const struct admin_setup_context *o)
 {
-    DEFER(buf_fini) struct buf told = {0};
+    DEFER(buf_fini) struct buf reason = {0};
     struct account             two[2];
-    struct staff               s;
-    const enum gz_err          e = staff_get(o->db, bytes_str(o->rescued), &s);
-    if (e == GZ_MISSING) TRY(buf_addf(o->why, "登录名 %s 不存在", o->rescued));
+    struct staff_member        s;
+    const enum gz_err          e = staff_account_get(o->db, bytes_str(o->login_to_reset), &s);
+    if (e == GZ_MISSING) TRY(buf_addf(o->why, "登录名 %s 不存在", o->login_to_reset));
     TRY(e);
-    for (size_t i = 0; i < COUNT_OF(two); i++) TRY(sign_in_reset_approver(o, &two[i]));
-    TRY(buf_add_all(&told, two[0].person, "、", two[1].person, "应急重置了", s.account.person,
+    for (size_t i = 0; i < COUNT_OF(two); i++) TRY(authenticate_reset_approver(o, &two[i]));
+    TRY(buf_add_all(&reason, two[0].person, "、", two[1].person, "应急重置了", s.account.person,
                     "的账号。"));
-    const struct account_event event = {ACCOUNT_RESCUE,
-                                        .two = {bytes_str(two[0].name), bytes_str(two[1].name)}};
+    const struct account_event event = {
+        ACCOUNT_EMERGENCY_RESET, .approvers = {bytes_str(two[0].name), bytes_str(two[1].name)}};
     DEFER(staff_change_context_fini)
     struct staff_change_context office = {
-        .db = o->db, .now = clock_now(), .reason = buf_bytes(&told)};
+        .db = o->db, .now = clock_now(), .reason = buf_bytes(&reason)};
     DB_BEGIN(o->db);
     TRY(staff_change_load_accounts(&office));
-    TRY(staff_get(o->db, bytes_str(o->rescued), &s));
+    TRY(staff_account_get(o->db, bytes_str(o->login_to_reset), &s));
     TRY(staff_apply_account_event(&office, &s, event, o->why));
     for (size_t i = 0; i < COUNT_OF(two); i++)
-        TRY(audit_command(o->db, two[i].name, "account.rescue", o->rescued, NULL));
+        TRY(audit_command(o->db, two[i].name, "account.rescue", o->login_to_reset, NULL));
     TRY(db_commit(o->db));
-    const struct invitation *given = (const void *)office.invitations.p;
+    const struct staff_invitation *given = (const void *)office.invitations.p;
     printf("请交给%s本人，7 日内在登录页面激活。激活码：%s\n", s.account.person, given->code);
     return GZ_OK;
 }
 
-/* --- The command ------------------------------------------------------------------------------ */
+/* --- The entry point of guzheng people -------------------------------------------------------- */
 
-static enum gz_err run_people_subcommand(struct people_arguments o)
+static enum gz_err create_or_reset_administrators(struct admin_setup_context o)
 {
-    DEFER(config_free) struct config              *config = NULL;
-    DEFER(db_close) struct db                     *db = NULL;
-    DEFER(opened_vaults_fini) struct opened_vaults vaults = {0};
-    const bool                                     is_court = o.site.is_court;
+    DEFER(config_free) struct config                            *config = NULL;
+    DEFER(db_close) struct db                                   *db = NULL;
+    DEFER(encrypted_stores_close) struct opened_encrypted_stores vaults = {0};
+    const bool                                                   is_court = o.organisation.is_court;
     TRY(config_read(o.config, is_court ? court_config : bank_config,
                     is_court ? court_config_n : bank_config_n, &config, o.why));
     if (is_court && process_lacks_database(config))
@@ -229,52 +232,55 @@ static enum gz_err run_people_subcommand(struct people_arguments o)
     TRY((is_court ? process_open_court_database : process_open_database)(config, &db, o.why));
     bool is_named;
     TRY(process_people_are_named(config, db, &is_named));
-    if (o.rescued != NULL && !is_named)
+    if (o.login_to_reset != NULL && !is_named)
         return refuse(o.why, GZ_DENIED, "尚未启用实名管理：请用 guzheng account password 重设密码");
-    if (o.rescued != NULL)
+    if (o.login_to_reset != NULL)
         TRY(pair_protections_adopt_in_command(config, &(struct pair_demands){0}, o.why));
-    TRY(opened_vaults_init(config, db, &vaults, o.why));
+    TRY(encrypted_stores_open(config, db, &vaults, o.why));
     TRY(process_set_totp_issuer(config));
     sign_in_mode_configure(true, vaults.list[SIDE_IDENTITY]);
     o.db = db;
-    if (o.rescued == NULL) return create_initial_administrators(&o, config);
+    if (o.login_to_reset == NULL) return create_initial_administrators(&o, config);
     TRY(ldap_config_apply(config));
     return emergency_reset_account(&o);
 }
 
-static int run_people_command(struct staff_organisation site, int argc, char **argv)
+static int run_admin_setup_command(struct staff_organisation organisation, int argc, char **argv)
 {
     DEFER(buf_fini) struct buf  why = {0};
-    struct people_arguments     o = {.site = site, .why = &why};
+    struct admin_setup_context  o = {.organisation = organisation, .why = &why};
     bool                        is_help = false;
     const char                 *branch = NULL;
     const struct command_option options[] = {
         {"config", .text = &o.config},
-        {"branch", .text = &branch, .is_refused = site.is_court},
-        {"help", .flag = &is_help, .is_final = true},
+        {"branch", .text = &branch, .is_refused = organisation.is_court},
+        {"help", .flag = &is_help, .stops_parsing = true},
         {0}};
-    const bool is_good = options_parse_all(argc, argv, options);
+    const bool is_good = options_parse_despite_errors(argc, argv, options);
     if (is_help) return fputs(people_usage, stdout) < 0;
-    if (branch != NULL) o.site.house = form_trim(bytes_str(branch));
+    if (branch != NULL) o.organisation.top_unit = form_trim_whitespace(bytes_str(branch));
     const bool begins =
-        optind + 1 == argc && strcmp(argv[optind], "begin") == 0 && o.site.house.n > 0;
-    if (optind + 2 == argc && strcmp(argv[optind], "rescue") == 0) o.rescued = argv[optind + 1];
-    if (!is_good || o.config == NULL || (!begins && o.rescued == NULL))
-        return refuse_usage(people_usage);
-    const enum gz_err e = run_people_subcommand(o);
+        optind + 1 == argc && strcmp(argv[optind], "begin") == 0 && o.organisation.top_unit.n > 0;
+    if (optind + 2 == argc && strcmp(argv[optind], "rescue") == 0)
+        o.login_to_reset = argv[optind + 1];
+    if (!is_good || o.config == NULL || (!begins && o.login_to_reset == NULL))
+        return print_usage_and_fail(people_usage);
+    const enum gz_err e = create_or_reset_administrators(o);
     if (e == GZ_OK) return STATUS_OK;
-    const struct bytes cause = why.n > 0 ? form_trim(buf_bytes(&why)) : bytes_str(error_text(e));
+    const struct bytes cause =
+        why.n > 0 ? form_trim_whitespace(buf_bytes(&why)) : bytes_str(error_text(e));
     fprintf(stderr, "guzheng people: %.*s\n", (int)cause.n, (const char *)cause.p);
     return PEOPLE_REFUSED;
 }
 
 int command_people(int argc, char **argv)
 {
-    return run_people_command((struct staff_organisation){0}, argc, argv);
+    return run_admin_setup_command((struct staff_organisation){0}, argc, argv);
 }
 
 int command_court_people(int argc, char **argv)
 {
-    return run_people_command(
-        (struct staff_organisation){.is_court = true, .house = BYTES_LIT(COURT_HOUSE)}, argc, argv);
+    return run_admin_setup_command(
+        (struct staff_organisation){.is_court = true, .top_unit = BYTES_LIT(COURT_HOUSE)}, argc,
+        argv);
 }

@@ -9,7 +9,7 @@
 
 #include "app/verify/verify_form.h"
 #include "app/verify/verify_input.h"
-#include "host/directory.h"
+#include "host/close_directory.h"
 
 enum { DEPTH_MAX = 4 }; /* How deep sub-folders are searched. */
 
@@ -20,10 +20,10 @@ void folder_files_fini(struct folder_files *f)
     loose_files_fini(&f->loose);
 }
 
-/* --- Listing ---------------------------------------------------------------------------------- */
+/* --- Listing the files of a folder ------------------------------------------------------------ */
 
 /* Returns the index of the first name in the sorted list that is not less than `prefix`. */
-static size_t lower_bound(const struct string_list *names, const char *prefix)
+static size_t lower_bound_in_names(const struct string_list *names, const char *prefix)
 {
     size_t from = 0, to = names->n;
     while (from < to) {
@@ -34,21 +34,21 @@ static size_t lower_bound(const struct string_list *names, const char *prefix)
     return from;
 }
 
-/* Classifies a file. One without a certificate's extension may still contain a certificate, such as
- * a copy saved as .txt or the PDF of an unpacked package. Such a file is added to the list of
- * renamed certificates, and may also be another certificate's original. */
-static enum gz_err add_file(struct folder_files *f, const char *name, const char *path,
-                            struct string_list *renamed)
+/* Lists a file as a certificate or as another file. A file without a certificate's extension may
+ * still contain one, such as a copy saved as .txt or a certificate's PDF. Such a file goes into
+ * `renamed`, and may also be the original document of another certificate. */
+static enum gz_err classify_and_list_file(struct folder_files *f, const char *name,
+                                          const char *path, struct string_list *renamed)
 {
     if (form_is_named(name, NULL)) return string_list_add(&f->certificates, name);
-    TRY(loose_files_add(&f->loose, path));
+    TRY(candidate_original_files_add(&f->loose, path));
     if (!form_is_inside(path)) return string_list_add(&f->others, name);
     f->loose.list[f->loose.n - 1].is_used = true;
     return string_list_add(renamed, name);
 }
 
 /* Turns X.pdf into X.gzcert. Returns false if the name has no extension. */
-static bool certificate_name_for(const char *name, char *out, size_t size)
+static bool replace_extension_with_gzcert(const char *name, char *out, size_t size)
 {
     const char *dot = strrchr(name, '.');
     if (dot == NULL || strchr(dot, '/') != NULL) return false;
@@ -56,52 +56,53 @@ static bool certificate_name_for(const char *name, char *out, size_t size)
     return n > 0 && (size_t)n < size;
 }
 
-/* Returns true if `path` is the printable form of the certificate `partner`, and so need not be
- * verified again. */
-static bool is_pdf_form_of_certificate(const char *path, const char *partner)
+/* Returns true if the file at `path` is the PDF version of the certificate at `gzcert_path`, and so
+ * need not be verified again. */
+static bool is_pdf_version_of_certificate(const char *path, const char *gzcert_path)
 {
     DEFER(buf_fini) struct buf gzcert = {0};
-    return input_read(partner, CERTIFICATE_SIZE_MAX, &gzcert) == GZ_OK &&
+    return input_read(gzcert_path, CERTIFICATE_SIZE_MAX, &gzcert) == GZ_OK &&
            form_holds(path, buf_bytes(&gzcert));
 }
 
-static enum gz_err add_renamed_certificate(struct folder_files *f, const struct string_list *named,
-                                           const char *name)
+static enum gz_err add_misnamed_certificate(struct folder_files      *f,
+                                            const struct string_list *known_certificates,
+                                            const char               *name)
 {
     DEFER(buf_fini) struct buf path = {0}, other = {0};
     char                       partner[PATH_MAX];
     TRY(buf_addf(&path, "%s/%s%c", f->folder, name, 0));
-    if (certificate_name_for(name, partner, sizeof partner)) {
-        const size_t at = lower_bound(named, partner);
+    if (replace_extension_with_gzcert(name, partner, sizeof partner)) {
+        const size_t at = lower_bound_in_names(known_certificates, partner);
         TRY(buf_addf(&other, "%s/%s%c", f->folder, partner, 0));
-        if (at < named->n && strcmp(named->list[at], partner) == 0 &&
-            is_pdf_form_of_certificate((const char *)path.p, (const char *)other.p))
+        if (at < known_certificates->n && strcmp(known_certificates->list[at], partner) == 0 &&
+            is_pdf_version_of_certificate((const char *)path.p, (const char *)other.p))
             return GZ_OK;
     }
     return string_list_add(&f->certificates, name);
 }
 
-struct listing {
+struct folder_scan {
     struct folder_files *files;
-    struct string_list   renamed;
+    struct string_list   renamed_certificates;
 };
 
-static void listing_fini(struct listing *l)
+static void folder_scan_fini(struct folder_scan *l)
 {
-    string_list_fini(&l->renamed);
+    string_list_fini(&l->renamed_certificates);
 }
 
-/* Recognises the folder `files`, which holds the originals beside an issued certificate and in an
- * unpacked package. */
+/* Recognises the folder `files`, which holds the original documents beside a certificate or in an
+ * unpacked evidence package. */
 static bool is_originals_folder_name(const char *name)
 {
     const char *slash = strrchr(name, '/');
     return strcmp(slash == NULL ? name : slash + 1, "files") == 0;
 }
 
-static enum gz_err list_subfolder(struct listing *l, const char *inside, unsigned depth);
+static enum gz_err list_subfolder(struct folder_scan *l, const char *subfolder, unsigned depth);
 
-static enum gz_err add_entry(struct listing *l, const char *name, unsigned depth)
+static enum gz_err add_directory_entry(struct folder_scan *l, const char *name, unsigned depth)
 {
     DEFER(buf_fini) struct buf path = {0}, inside = {0};
     struct folder_files       *f = l->files;
@@ -109,7 +110,7 @@ static enum gz_err add_entry(struct listing *l, const char *name, unsigned depth
     TRY(buf_addf(&path, "%s/%s%c", f->folder, name, 0));
     const char *p = (const char *)path.p;
     if (stat(p, &s) != 0 || !S_ISDIR(s.st_mode)) {
-        const enum gz_err e = add_file(f, name, p, &l->renamed);
+        const enum gz_err e = classify_and_list_file(f, name, p, &l->renamed_certificates);
         return e == GZ_IO ? GZ_OK : e; /* The file has vanished meanwhile. */
     }
     if (depth == 0) return GZ_OK;
@@ -120,32 +121,32 @@ static enum gz_err add_entry(struct listing *l, const char *name, unsigned depth
     return e == GZ_MEMORY ? e : GZ_OK; /* An unreadable sub-folder counts as empty. */
 }
 
-/* Adds the entries of the sub-folder `inside`, which is "" or "name/". */
-static enum gz_err list_subfolder(struct listing *l, const char *inside, unsigned depth)
+/* Adds the entries of the sub-folder `subfolder`, which is "" or "name/". */
+static enum gz_err list_subfolder(struct folder_scan *l, const char *subfolder, unsigned depth)
 {
     DEFER(buf_fini) struct buf path = {0};
-    TRY(buf_addf(&path, "%s/%s%c", l->files->folder, inside, 0));
+    TRY(buf_addf(&path, "%s/%s%c", l->files->folder, subfolder, 0));
     DEFER(close_directory) DIR *d = opendir((const char *)path.p);
     if (d == NULL) return GZ_IO;
     for (struct dirent *entry; (entry = readdir(d)) != NULL;) {
         DEFER(buf_fini) struct buf name = {0};
         if (entry->d_name[0] == '.' || package_is_clutter(entry->d_name)) continue;
-        TRY(buf_addf(&name, "%s%s%c", inside, entry->d_name, 0));
-        TRY(add_entry(l, (const char *)name.p, depth));
+        TRY(buf_addf(&name, "%s%s%c", subfolder, entry->d_name, 0));
+        TRY(add_directory_entry(l, (const char *)name.p, depth));
     }
     return GZ_OK;
 }
 
 enum gz_err folder_files_list(struct folder_files *f)
 {
-    DEFER(listing_fini) struct listing l = {.files = f};
+    DEFER(folder_scan_fini) struct folder_scan l = {.files = f};
     TRY(list_subfolder(&l, "", DEPTH_MAX));
     string_list_sort(&f->certificates);
     string_list_sort(&f->others);
     const size_t named_n = f->certificates.n;
-    for (size_t i = 0; i < l.renamed.n; i++) {
+    for (size_t i = 0; i < l.renamed_certificates.n; i++) {
         const struct string_list named = {.list = f->certificates.list, .n = named_n};
-        TRY(add_renamed_certificate(f, &named, l.renamed.list[i]));
+        TRY(add_misnamed_certificate(f, &named, l.renamed_certificates.list[i]));
     }
     string_list_sort(&f->certificates);
     return GZ_OK;
@@ -155,28 +156,28 @@ enum gz_err folder_files_give(struct folder_files *f, const char *path)
 {
     DEFER(string_list_fini) struct string_list renamed = {0};
     char                                       partner[PATH_MAX];
-    TRY(add_file(f, path, path, &renamed));
+    TRY(classify_and_list_file(f, path, path, &renamed));
     if (renamed.n == 0) return GZ_OK;
-    const bool has_partner = certificate_name_for(path, partner, sizeof partner);
+    const bool has_partner = replace_extension_with_gzcert(path, partner, sizeof partner);
     for (size_t i = 0; has_partner && i < f->certificates.n; i++)
         if (strcmp(f->certificates.list[i], partner) == 0 &&
-            is_pdf_form_of_certificate(path, partner))
+            is_pdf_version_of_certificate(path, partner))
             return GZ_OK;
     return string_list_add(&f->certificates, path);
 }
 
-/* --- Matching originals by name --------------------------------------------------------------- */
+/* --- Matching original documents to certificates by file name --------------------------------- */
 
 /* Returns true if a certificate with a longer name matches the file. For example, a-1-scan.pdf
  * belongs to a-1.gzcert, not to a.gzcert. */
 static bool belongs_to_other_certificate(const struct folder_files *f, const char *name,
-                                         size_t stem_n)
+                                         size_t stem_length)
 {
     char longer[PATH_MAX];
-    for (const char *dash = strchr(name + stem_n + 1, '-'); dash != NULL;
+    for (const char *dash = strchr(name + stem_length + 1, '-'); dash != NULL;
          dash = strchr(dash + 1, '-')) {
         snprintf(longer, sizeof longer, "%.*s.gzcert", (int)(dash - name), name);
-        const size_t at = lower_bound(&f->certificates, longer);
+        const size_t at = lower_bound_in_names(&f->certificates, longer);
         if (at < f->certificates.n &&
             strncmp(f->certificates.list[at], longer, strlen(longer)) == 0)
             return true;
@@ -190,7 +191,8 @@ static enum gz_err find_originals_by_name_prefix(const struct folder_files *f, c
     DEFER(buf_fini) struct buf prefix = {0};
     const size_t               n = strlen(stem) + 1;
     TRY(buf_addf(&prefix, "%s-%c", stem, 0));
-    for (size_t i = lower_bound(&f->others, (const char *)prefix.p); i < f->others.n; i++) {
+    for (size_t i = lower_bound_in_names(&f->others, (const char *)prefix.p); i < f->others.n;
+         i++) {
         const char *name = f->others.list[i];
         if (strncmp(name, (const char *)prefix.p, n) != 0) break;
         const bool is_beside = strchr(name + n, '/') == NULL;
@@ -200,8 +202,8 @@ static enum gz_err find_originals_by_name_prefix(const struct folder_files *f, c
     return GZ_OK;
 }
 
-/* Adds the files in files/<stem>/, or in files/ for an unpacked package. The folder may be missing,
- * but not unreadable. */
+/* Adds the original documents in files/<stem>/ to `found`, or those in files/ for an unpacked
+ * evidence package. A missing folder is no error, but an unreadable one is. */
 static enum gz_err find_originals_in_subfolder(const struct folder_files *f, const char *stem,
                                                struct string_list *found)
 {

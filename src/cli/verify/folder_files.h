@@ -8,7 +8,7 @@ struct folder_files {
     const char        *folder;       /* NULL if the files were given as a list of paths. */
     struct string_list certificates; /* The certificates' paths relative to the folder, sorted. */
     struct string_list others;       /* The sorted names of the files that are not certificates. */
-    /* Files that a certificate may attest, including those in sub-folders. */
+    /* Files that may be a certificate's original document, including those in sub-folders. */
     struct loose_files loose;
 };
 void        folder_files_fini(struct folder_files *f); /* Use with DEFER. */
@@ -18,8 +18,8 @@ enum gz_err folder_files_list(struct folder_files *f);
 /* Adds one file, when the user lists files instead of a folder. Files that are not certificates
  * keep the order given. After GZ_IO, errno has the cause. */
 enum gz_err folder_files_give(struct folder_files *f, const char *path);
-/* Finds the originals that belong to a certificate by name. For X.gzcert these are the files in
- * files/X/ and the files X-* beside it, unless a certificate with a longer name matches them. For
+/* Finds a certificate's original documents by file name. For X.gzcert these are the files in
+ * files/X/, and the files X-* beside it unless they match a certificate with a longer name. For
  * certificate.gzcert they are the files in files/. */
 enum gz_err folder_files_meant(const struct folder_files *f, const char *certificate,
                                struct string_list *found);

@@ -7,12 +7,13 @@
 
 enum { ED25519_TABLE_DIGITS = 32, ED25519_TABLE_MULTIPLES = 128 };
 
-/* A curve point, stored as y + x, y - x and 2 d x y. */
+/* An Ed25519 curve point (x, y), precomputed as y + x, y - x and 2*d*x*y, where d is the curve's
+ * constant. */
 struct ed25519_entry {
     struct u256 sum, difference, product;
 };
-/* The multiples of a point P: rows[i][j] = (j + 1) 256^i P. For a public key A, P is -A. A table
- * takes 384 KiB. */
+/* A precomputed table of multiples of a curve point P: rows[i][j] = (j + 1) * 256^i * P. For a
+ * public key A, P is -A. A table takes 384 KiB. */
 struct ed25519_table {
     uint8_t              key[ED25519_KEY_SIZE];
     struct ed25519_entry rows[ED25519_TABLE_DIGITS][ED25519_TABLE_MULTIPLES];

@@ -9,9 +9,9 @@ bool sha256_has_instructions(void)
     return (getauxval(AT_HWCAP) & HWCAP_SHA2) != 0;
 }
 
-/* Compresses one block, four rounds per iteration. Two instructions update the two halves of the
- * state. su0 and su1 compute the next four words of the message schedule from the previous
- * sixteen. */
+/* Runs SHA-256 on one block with ARM's SHA instructions, four rounds per iteration. vsha256h and
+ * vsha256h2 update the two halves of the state. vsha256su0 and vsha256su1 compute the next four
+ * words of the message schedule from the previous sixteen. */
 __attribute__((target("+crypto"))) void sha256_block_native(uint32_t      state[8],
                                                             const uint8_t block[64])
 {

@@ -27,8 +27,8 @@ union lanes_state {
     uint32x4_t v4[8];
 };
 
-/* The wrappers for arm64 ignore `lanes`, the number of parallel hashes. The parameter exists
- * because x86-64 has two vector widths. */
+/* The arm64 functions ignore `lanes`, the number of hashes computed in parallel. Only the x86-64
+ * versions need it, because they choose between two vector widths. */
 static inline void begin_lanes(unsigned lanes, union lanes_state *s)
 {
     (void)lanes;

@@ -2,14 +2,14 @@
 
 #include <stdlib.h>
 
-#include "document/recognition/field_check.h"
-#include "document/recognition/labelled_cell.h"
-#include "document/recognition/page_kind.h"
-#include "document/recognition/document_split.h"
-#include "document/recognition/text_search.h"
-#include "document/recognition/suspicious_value.h"
-#include "document/recognition/variant_character.h"
-#include "host/json_object_of.h"
+#include "document/recognition/ocr_field_validation.h"
+#include "document/recognition/value_beside_label.h"
+#include "document/recognition/page_classifier.h"
+#include "document/recognition/scan_document_split.h"
+#include "document/recognition/substring_search.h"
+#include "document/recognition/suspicious_value_check.h"
+#include "document/recognition/chinese_variant_characters.h"
+#include "host/json_object_builder.h"
 #include "host/json_ref.h"
 
 /* TAIL_MAX is how many bytes are searched for a field's value after the phrase that introduces the
@@ -25,44 +25,47 @@ struct scanned_document {
     unsigned                   from, to;
     unsigned                   number; /* The document's position in the file, from 1. */
     /* Which of the documents on one scanned sheet this is, from 1; 0 if the sheet has only one. */
-    unsigned                   on_sheet;
-    bool                       is_other; /* The document is not the file's first (main) document. */
-    /* The document is the back of an identity card, and could belong to several card fronts. */
-    bool                       is_of_anyone;
-    bool is_with_certificate; /* The file also holds an identity card or licence. */
-    struct second_document_on_page beside;
-    struct excerpt                 all; /* The document's whole text. */
+    unsigned                   number_on_sheet;
+    bool is_secondary; /* The document is not the file's first (main) document. */
+    /* True if this is the back of an identity card, and it is unclear which of several scanned card
+     * fronts it belongs to. */
+    bool is_owner_ambiguous;
+    bool file_has_card_or_licence; /* The file also holds an identity card or licence. */
+    struct second_document_on_page second_document;
+    struct ocr_excerpt             full_text; /* The document's whole text. */
 };
 static void scanned_document_fini(struct scanned_document *p)
 {
-    excerpt_fini(&p->all);
+    ocr_excerpt_fini(&p->full_text);
 }
 
-/* --- the document's text ---------------------------------------------------------------------- */
+/* --- Collecting a document's OCR lines into one text ------------------------------------------ */
 
 /* Returns true for a page number such as 第 1 页, which would interrupt a sentence that continues
  * on the next page. */
-static bool is_page_number(const struct page_text *t, size_t line)
+static bool is_page_number(const struct page_ocr_text *t, size_t line)
 {
     const struct deskewed_line_position *p = &t->places[line];
     const struct bytes                   text = buf_bytes(&t->lines[line].text);
     const bool                           is_at_edge =
         p->top > 0.9f * (float)t->height || p->bottom < 0.08f * (float)t->height;
-    return is_at_edge && (text_has(text, "页") || text.n <= 3);
+    return is_at_edge && (text_contains_substring(text, "页") || text.n <= 3);
 }
 
 static enum gz_err collect_document_text(struct scanned_document *p)
 {
-    p->all.paper = p->paper;
+    p->full_text.paper = p->paper;
     for (unsigned page = p->from; page < p->to; page++) {
-        const struct page_text *t = &p->paper->pages[page];
+        const struct page_ocr_text *t = &p->paper->pages[page];
         for (size_t i = 0; i < t->n; i++)
-            if (!is_page_number(t, i)) TRY(excerpt_add(&p->all, page, i, 0, t->lines[i].text.n));
+            if (!is_page_number(t, i))
+                TRY(ocr_excerpt_append_line_part(&p->full_text, page, i, 0, t->lines[i].text.n));
     }
     return GZ_OK;
 }
 
-/* Returns the byte length of a leading clause number such as 第六条, or 0 if there is none. */
+/* Returns the byte length of a leading clause number such as 第六条 ("Article 6"), or 0 if there is
+ * none. */
 static size_t clause_number_length(struct bytes line)
 {
     enum { NUMBER_MAX = 18 };
@@ -72,17 +75,17 @@ static size_t clause_number_length(struct bytes line)
     return at == NULL ? 0 : (size_t)(at - line.p) + end.n;
 }
 
-/* --- values -------------------------------------------------------------------------------------
- */
+/* --- Finding a field's value in a document --- */
 
 /* Finds the choice that occurs first in `text`. If two start at the same offset, the longer
  * wins. */
-static enum gz_err find_choice(const struct yaml_node *choices, struct bytes text, struct value *v)
+static enum gz_err find_first_allowed_value(const struct yaml_node *choices, struct bytes text,
+                                            struct value_match *v)
 {
     const struct yaml_node *best = NULL;
     size_t                  best_at = text.n;
     for (const struct yaml_node *n = choices->first; n != NULL; n = n->next) {
-        const uint8_t *at = text_search(text, n->text);
+        const uint8_t *at = text_find_substring(text, n->text);
         if (at == NULL) continue;
         const size_t from = (size_t)(at - text.p);
         if (from > best_at || (from == best_at && best != NULL && n->text.n < best->text.n))
@@ -94,24 +97,27 @@ static enum gz_err find_choice(const struct yaml_node *choices, struct bytes tex
     return buf_add(&v->text, best->text);
 }
 
-/* Returns the end offset of the last clause heading before `at`, such as 第十条 争议解决, or 0 if
- * there is none. */
-static size_t previous_clause_heading_end(const struct excerpt *e, size_t at)
+/* Returns the end offset of the last clause heading before `at`, such as 第十条 争议解决 ("Article
+ * 10 Disputes"), or 0 if there is none. */
+static size_t previous_clause_heading_end(const struct ocr_excerpt *e, size_t at)
 {
-    const struct piece *pieces = (const struct piece *)(const void *)e->pieces.p;
-    const size_t        n = e->pieces.n / sizeof *pieces;
-    size_t              end = 0;
-    for (size_t i = 0; i + 1 < n && pieces[i + 1].begin <= at; i++) {
-        const struct bytes line =
-            bytes_slice(buf_bytes(&e->text), pieces[i].begin, pieces[i + 1].begin);
-        if (clause_number_length(line) > 0 && !text_has(line, "，")) end = pieces[i + 1].begin;
+    const struct ocr_excerpt_piece *pieces =
+        (const struct ocr_excerpt_piece *)(const void *)e->pieces.p;
+    const size_t n = e->pieces.n / sizeof *pieces;
+    size_t       end = 0;
+    for (size_t i = 0; i + 1 < n && pieces[i + 1].excerpt_offset <= at; i++) {
+        const struct bytes line = bytes_slice(buf_bytes(&e->text), pieces[i].excerpt_offset,
+                                              pieces[i + 1].excerpt_offset);
+        if (clause_number_length(line) > 0 && !text_contains_substring(line, "，"))
+            end = pieces[i + 1].excerpt_offset;
     }
     return end;
 }
 
-/* Extracts the sentence around offset `at`: from the previous 。, ； or heading to the next 。 or
- * ；. */
-static enum gz_err find_sentence_around(const struct excerpt *e, size_t at, struct value *v)
+/* Extracts the sentence around offset `at`. It starts after the previous full stop, semicolon or
+ * heading, and ends at the next full stop or semicolon. */
+static enum gz_err find_sentence_around(const struct ocr_excerpt *e, size_t at,
+                                        struct value_match *v)
 {
     static const char *const stops[] = {"。", "；"};
     const struct bytes       text = buf_bytes(&e->text);
@@ -128,22 +134,23 @@ static enum gz_err find_sentence_around(const struct excerpt *e, size_t at, stru
 }
 
 /* Returns where the bytes [from, to) of the excerpt are on the page, and marks their lines for
- * rereading by the accurate OCR model. A known term, such as 连带责任保证, is not reread if the
- * fast model is confident, because one known term is not misread as another. */
-static struct ocr_text_region locate_and_mark_for_reread(const struct excerpt *e, size_t from,
-                                                         size_t to, bool is_known_word)
+ * rereading by the accurate OCR model. A value from a fixed list of choices is not reread if the
+ * fast OCR model is confident, because OCR does not mistake one choice for another. */
+static struct ocr_text_region locate_text_and_mark_for_reread(const struct ocr_excerpt *e,
+                                                              size_t from, size_t to,
+                                                              bool is_from_fixed_list)
 {
-    const struct ocr_text_region s = excerpt_text_region(e, from, to);
-    if (!is_known_word || s.percent < RECOGNITION_SURE_PERCENT)
-        excerpt_mark_lines_used(e, from, to);
+    const struct ocr_text_region s = ocr_excerpt_locate_on_page(e, from, to);
+    if (!is_from_fixed_list || s.confidence < RECOGNITION_SURE_PERCENT)
+        ocr_excerpt_mark_for_reread(e, from, to);
     return s;
 }
 
-static enum gz_err store_found_value(struct recognised_field *v, const struct excerpt *e,
-                                     size_t begin, struct value *found)
+static enum gz_err store_found_value(struct recognised_field *v, const struct ocr_excerpt *e,
+                                     size_t begin, struct value_match *found)
 {
-    v->spot = locate_and_mark_for_reread(e, begin + found->from, begin + found->to,
-                                         v->form == VALUE_CHOICE);
+    v->region = locate_text_and_mark_for_reread(e, begin + found->from, begin + found->to,
+                                                v->format == VALUE_CHOICE);
     buf_fini(&v->text);
     v->text = found->text;
     found->text = (struct buf){0};
@@ -152,41 +159,41 @@ static enum gz_err store_found_value(struct recognised_field *v, const struct ex
 
 /* Returns true for value types that must keep their exact characters, such as names and document
  * numbers. In other values, variant characters (號 for 号) are normalised. */
-static bool is_verbatim_field(enum value_format form)
+static bool must_keep_exact_characters(enum value_format form)
 {
     return form == VALUE_TEXT || form == VALUE_LONG_TEXT || form == VALUE_NAME ||
            form == VALUE_NUMBER || form == VALUE_PHRASE;
 }
 
-static enum gz_err find_value_in_range(const struct ocr_field_rule *f, const struct excerpt *e,
+static enum gz_err find_value_in_range(const struct ocr_field_rule *f, const struct ocr_excerpt *e,
                                        size_t from, size_t to, struct recognised_field *v)
 {
-    DEFER(value_fini) struct value found = {0};
-    DEFER(buf_fini) struct buf     copy = {0};
+    DEFER(value_match_fini) struct value_match found = {0};
+    DEFER(buf_fini) struct buf                 copy = {0};
     TRY(buf_reserve(&copy, to - from));
     TRY(buf_add(&copy, bytes_slice(buf_bytes(&e->text), from, to)));
-    if (!is_verbatim_field(f->form)) variant_characters_replace(copy.p, copy.n);
+    if (!must_keep_exact_characters(f->form)) variant_characters_replace(copy.p, copy.n);
     const struct bytes text = buf_bytes(&copy);
-    TRY(f->form == VALUE_CHOICE ? find_choice(f->choices, text, &found)
+    TRY(f->form == VALUE_CHOICE ? find_first_allowed_value(f->choices, text, &found)
                                 : find_value_of_format(f->form, text, &found));
     return store_found_value(v, e, from, &found);
 }
 
-/* Finds the field's value beside its printed label, on the first page that has one. The first text
- * beside such a label that does not parse as the field's type is stored in *strange. */
-static enum gz_err find_value_beside_label(const struct scanned_document *p,
-                                           const struct page_labels      *labels,
-                                           const struct ocr_field_rule   *f,
-                                           struct recognised_field *v, struct excerpt *strange)
+/* Finds the field's value beside its printed label, on the first page that has the label. The first
+ * text beside the label that does not parse as the field's type is stored in `unparsed`. */
+static enum gz_err find_value_beside_label(const struct scanned_document     *p,
+                                           const struct page_label_positions *labels,
+                                           const struct ocr_field_rule       *f,
+                                           struct recognised_field *v, struct ocr_excerpt *unparsed)
 {
     for (unsigned page = p->from; page < p->to; page++) {
-        DEFER(excerpt_fini) struct excerpt cell = {.paper = p->paper};
-        TRY(labelled_cell_find(&labels[page - p->from], &p->rules, f, &cell));
+        DEFER(ocr_excerpt_fini) struct ocr_excerpt cell = {.paper = p->paper};
+        TRY(find_field_text_beside_label(&labels[page - p->from], &p->rules, f, &cell));
         if (cell.text.n == 0) continue;
         const enum gz_err e = find_value_in_range(f, &cell, 0, cell.text.n, v);
-        if (e == GZ_OK) v->look = cell.look;
+        if (e == GZ_OK) v->layout_warning = cell.layout_warning;
         if (e != GZ_MISSING) return e;
-        if (strange->text.n == 0) *strange = cell, cell = (struct excerpt){0};
+        if (unparsed->text.n == 0) *unparsed = cell, cell = (struct ocr_excerpt){0};
     }
     return GZ_MISSING;
 }
@@ -196,22 +203,22 @@ static enum gz_err find_value_in_running_text(const struct scanned_document *p,
                                               const struct ocr_field_rule   *f,
                                               struct recognised_field       *v)
 {
-    const struct bytes all = buf_bytes(&p->all.text);
-    for (const struct yaml_node *w = f->words == NULL ? NULL : f->words->first; w != NULL;
-         w = w->next) {
+    const struct bytes all = buf_bytes(&p->full_text.text);
+    for (const struct yaml_node *w = f->lead_in_phrases == NULL ? NULL : f->lead_in_phrases->first;
+         w != NULL; w = w->next) {
         for (size_t from = 0; from < all.n;) {
             const uint8_t *at = memmem(all.p + from, all.n - from, w->text.p, w->text.n);
             if (at == NULL) break;
             const size_t begin = (size_t)(at - all.p);
             from = begin + w->text.n;
             if (f->form == VALUE_SENTENCE) {
-                DEFER(value_fini) struct value found = {0};
-                TRY(find_sentence_around(&p->all, begin, &found));
-                return store_found_value(v, &p->all, 0, &found);
+                DEFER(value_match_fini) struct value_match found = {0};
+                TRY(find_sentence_around(&p->full_text, begin, &found));
+                return store_found_value(v, &p->full_text, 0, &found);
             }
             size_t to = from + TAIL_MAX < all.n ? from + TAIL_MAX : all.n;
             while (to < all.n && (all.p[to] & 0xc0) == 0x80) to++;
-            const enum gz_err e = find_value_in_range(f, &p->all, from, to, v);
+            const enum gz_err e = find_value_in_range(f, &p->full_text, from, to, v);
             if (e != GZ_MISSING) return e;
         }
     }
@@ -221,125 +228,131 @@ static enum gz_err find_value_in_running_text(const struct scanned_document *p,
 /* Uses the text beside a field's label as the value, although that text does not parse as the
  * field's type. In a contract this applies only to required fields, because optional ones often say
  * 无 ("none") or 见附件 ("see annex"). */
-static enum gz_err keep_unparsed_value(const struct scanned_document *p, const struct excerpt *cell,
-                                       struct recognised_field *v)
+static enum gz_err keep_unparsed_value(const struct scanned_document *p,
+                                       const struct ocr_excerpt *cell, struct recognised_field *v)
 {
-    if (cell->text.n == 0 || !(v->is_needed || document_type_is_form(&p->rules))) return GZ_OK;
-    v->spot = locate_and_mark_for_reread(cell, 0, cell->text.n, false);
-    v->is_strange = true;
+    if (cell->text.n == 0 || !(v->is_required || document_type_is_form(&p->rules))) return GZ_OK;
+    v->region = locate_text_and_mark_for_reread(cell, 0, cell->text.n, false);
+    v->is_unparsed = true;
     return buf_add(&v->text, buf_bytes(&cell->text));
 }
 
 /* Finds a field's value beside its printed label, or else after an introductory phrase in running
  * text. Identity numbers, credit codes and amounts in words can also be found anywhere by their
  * format alone. */
-static enum gz_err find_value(const struct scanned_document *p, const struct page_labels *labels,
-                              const struct ocr_field_rule *f, struct recognised_field *v)
+static enum gz_err find_field_value(const struct scanned_document     *p,
+                                    const struct page_label_positions *labels,
+                                    const struct ocr_field_rule *f, struct recognised_field *v)
 {
-    DEFER(excerpt_fini) struct excerpt strange = {0};
+    DEFER(ocr_excerpt_fini) struct ocr_excerpt strange = {0};
     const bool has_check = f->form == VALUE_ID_NUMBER || f->form == VALUE_CREDIT_CODE;
-    const bool is_known_by_form = (has_check && f->is_needed) ||
+    const bool is_known_by_form = (has_check && f->is_required) ||
                                   (f->form == VALUE_CAPITALS && document_type_is_form(&p->rules));
     enum gz_err e = find_value_beside_label(p, labels, f, v, &strange);
     if (e == GZ_MISSING) e = find_value_in_running_text(p, f, v);
-    for (size_t i = 0; e == GZ_MISSING && is_known_by_form && i < excerpt_piece_count(&p->all); i++)
-        e = find_value_in_range(f, &p->all, excerpt_piece_offset(&p->all, i),
-                                excerpt_piece_offset(&p->all, i + 1), v);
+    for (size_t i = 0;
+         e == GZ_MISSING && is_known_by_form && i < ocr_excerpt_piece_count(&p->full_text); i++)
+        e = find_value_in_range(f, &p->full_text, ocr_excerpt_piece_offset(&p->full_text, i),
+                                ocr_excerpt_piece_offset(&p->full_text, i + 1), v);
     if (e == GZ_MISSING && is_known_by_form)
-        e = find_value_in_range(f, &p->all, 0, p->all.text.n, v);
+        e = find_value_in_range(f, &p->full_text, 0, p->full_text.text.n, v);
     return e == GZ_MISSING ? keep_unparsed_value(p, &strange, v) : e;
 }
 
-/* --- clauses ------------------------------------------------------------------------------------
- */
+/* --- Finding contract clauses by keyword --- */
 
-/* Sets the value to the number of the first clause that contains `word`. */
+/* Finds the first contract clause that contains `word`, and stores the clause's number as the value
+ * of field `v`. */
 static enum gz_err find_clause_with_keyword(const struct scanned_document *p, struct bytes word,
                                             struct recognised_field *v)
 {
-    const struct piece *pieces = (const struct piece *)(const void *)p->all.pieces.p;
-    const size_t        n = p->all.pieces.n / sizeof *pieces;
-    const struct bytes  all = buf_bytes(&p->all.text);
-    size_t              begin = all.n, size = 0;
+    const struct ocr_excerpt_piece *pieces =
+        (const struct ocr_excerpt_piece *)(const void *)p->full_text.pieces.p;
+    const size_t       n = p->full_text.pieces.n / sizeof *pieces;
+    const struct bytes all = buf_bytes(&p->full_text.text);
+    size_t             begin = all.n, size = 0;
     for (size_t i = 0; i < n; i++) {
-        const size_t       end = i + 1 < n ? pieces[i + 1].begin : all.n;
-        const struct bytes line = bytes_slice(all, pieces[i].begin, end);
+        const size_t       end = i + 1 < n ? pieces[i + 1].excerpt_offset : all.n;
+        const struct bytes line = bytes_slice(all, pieces[i].excerpt_offset, end);
         const size_t       number = clause_number_length(line);
-        if (number > 0) begin = pieces[i].begin, size = number;
+        if (number > 0) begin = pieces[i].excerpt_offset, size = number;
         /* The keyword being searched for may begin in one line and end in the next. */
-        const size_t   reach = end + word.n - 1 < all.n ? end + word.n - 1 : all.n;
-        const uint8_t *at = memmem(line.p, reach - pieces[i].begin, word.p, word.n);
+        const size_t   search_end = end + word.n - 1 < all.n ? end + word.n - 1 : all.n;
+        const uint8_t *at = memmem(line.p, search_end - pieces[i].excerpt_offset, word.p, word.n);
         if (begin == all.n || at == NULL) continue;
-        v->spot = locate_and_mark_for_reread(&p->all, begin, begin + size, true);
+        v->region = locate_text_and_mark_for_reread(&p->full_text, begin, begin + size, true);
         return buf_add(&v->text, bytes_slice(all, begin, begin + size));
     }
     return GZ_MISSING;
 }
 
 static enum gz_err find_clause_by_keywords(const struct scanned_document *p,
-                                           const struct yaml_node        *words,
+                                           const struct yaml_node        *keywords,
                                            struct recognised_field       *v)
 {
     enum gz_err e = GZ_MISSING;
-    for (const struct yaml_node *w = words->first; w != NULL && e == GZ_MISSING; w = w->next)
+    for (const struct yaml_node *w = keywords->first; w != NULL && e == GZ_MISSING; w = w->next)
         e = find_clause_with_keyword(p, w->text, v);
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-/* --- JSON ---------------------------------------------------------------------------------------
- */
+/* --- Converting fields to the JSON result --- */
 
-static json_t *value_json(const struct recognised_field *v)
+static json_t *recognised_field_to_json(const struct recognised_field *v)
 {
-    const struct ocr_text_region *s = &v->spot;
-    json_t *field = json_pack("{s:s%, s:s%, s:i, s:i, s:[i,i,i,i], s:s%}", "name", v->name.p,
-                              v->name.n, "text", v->text.n == 0 ? "" : (const char *)v->text.p,
-                              v->text.n, "confidence", v->text.n == 0 ? 0 : (int)s->percent, "page",
-                              (int)s->page, "box", s->box[0], s->box[1], s->box[2], s->box[3],
-                              "check", v->check.n == 0 ? "" : (const char *)v->check.p, v->check.n);
-    (void)json_object_set_new(field, "form", json_string(value_format_name(v->form)));
+    const struct ocr_text_region *s = &v->region;
+
+    json_t *field = json_pack(
+        "{s:s%, s:s%, s:i, s:i, s:[i,i,i,i], s:s%}", "name", v->name.p, v->name.n, "text",
+        v->text.n == 0 ? "" : (const char *)v->text.p, v->text.n, "confidence",
+        v->text.n == 0 ? 0 : (int)s->confidence, "page", (int)s->page, "box", s->box[0], s->box[1],
+        s->box[2], s->box[3], "check",
+        v->review_reason.n == 0 ? "" : (const char *)v->review_reason.p, v->review_reason.n);
+    (void)json_object_set_new(field, "form", json_string(value_format_name(v->format)));
     if (v->settled_by_name) (void)json_object_set_new(field, "settled_by_name", json_true());
     return field;
 }
 
-struct values {
+struct document_field_values {
     struct recognised_field list[VALUES_MAX];
     size_t                  n;
 };
-static void field_values_fini(struct values *v)
+static void field_values_fini(struct document_field_values *v)
 {
     for (size_t i = 0; i < v->n; i++) recognised_field_fini(&v->list[i]);
 }
 
-struct page_label_lists {
-    struct page_labels *list;
-    unsigned            n;
+struct label_positions_per_page {
+    struct page_label_positions *list;
+    unsigned                     n;
 };
-static void page_label_lists_fini(struct page_label_lists *l)
+static void label_positions_per_page_fini(struct label_positions_per_page *l)
 {
-    for (unsigned i = 0; i < l->n; i++) page_labels_fini(&l->list[i]);
+    for (unsigned i = 0; i < l->n; i++) page_label_positions_fini(&l->list[i]);
     free(l->list);
 }
 
-static enum gz_err find_document_values(const struct scanned_document *p, struct values *values)
+static enum gz_err find_document_values(const struct scanned_document *p,
+                                        struct document_field_values  *values)
 {
-    DEFER(page_label_lists_fini) struct page_label_lists l = {.n = p->to - p->from};
+    DEFER(label_positions_per_page_fini) struct label_positions_per_page l = {.n = p->to - p->from};
     l.list = calloc(l.n, sizeof *l.list);
     if (l.list == NULL) return GZ_MEMORY;
     for (unsigned i = 0; i < l.n; i++)
-        TRY(page_labels_find(p->paper, p->from + i, &p->rules, &l.list[i]));
+        TRY(page_label_positions_find(p->paper, p->from + i, &p->rules, &l.list[i]));
     for (const struct yaml_node *n = p->rules.fields->first; n != NULL && values->n < VALUES_MAX;
          n = n->next) {
         const struct ocr_field_rule f = ocr_field_rule_parse(n);
         struct recognised_field    *v = &values->list[values->n++];
-        *v = (struct recognised_field){.name = f.name, .form = f.form, .is_needed = f.is_needed};
-        TRY(find_value(p, l.list, &f, v));
+        *v = (struct recognised_field){
+            .name = f.name, .format = f.form, .is_required = f.is_required};
+        TRY(find_field_value(p, l.list, &f, v));
     }
     const struct yaml_node *clauses = p->rules.clauses;
     for (const struct yaml_node *n = clauses == NULL ? NULL : clauses->first;
          n != NULL && values->n < VALUES_MAX; n = n->next) {
         struct recognised_field *v = &values->list[values->n++];
-        *v = (struct recognised_field){.name = n->key, .form = VALUE_TEXT};
+        *v = (struct recognised_field){.name = n->key, .format = VALUE_TEXT};
         TRY(find_clause_by_keywords(p, n, v));
     }
     return GZ_OK;
@@ -350,37 +363,39 @@ static enum gz_err find_document_values(const struct scanned_document *p, struct
 static void mark_all_lines_for_reread(struct scanned_document *p)
 {
     for (unsigned page = p->from; page < p->to; page++) {
-        struct page_text *t = &p->file->pages[p->paper->pages[page].sheet];
+        struct page_ocr_text *t = &p->file->pages[p->paper->pages[page].sheet];
         for (size_t i = 0; i < t->n; i++)
             if (!t->lines[i].is_brought) t->lines[i].is_used = true;
     }
 }
 
-/* Appends the document's position to a field name: 地址（第2页） or 地址（第1页第2份）. */
+/* Appends the document's position in the file to a field name, as in 地址（第2页）, "address (page
+ * 2)". If the page has several documents, the document's number follows. */
 static json_t *field_name_with_page(const struct scanned_document *p, struct bytes name)
 {
     const unsigned page = p->paper->pages[p->from].sheet + 1;
     const char    *text = (const char *)name.p;
-    if (p->on_sheet == 0) return json_sprintf("%.*s（第%u页）", (int)name.n, text, page);
-    return json_sprintf("%.*s（第%u页第%u份）", (int)name.n, text, page, p->on_sheet);
+    if (p->number_on_sheet == 0) return json_sprintf("%.*s（第%u页）", (int)name.n, text, page);
+    return json_sprintf("%.*s（第%u页第%u份）", (int)name.n, text, page, p->number_on_sheet);
 }
 
 /* Renames a field of a secondary document to include its position, so that it is not mistaken for a
  * field of the main document. The document's first field is also flagged, to alert the user. */
-static void rename_secondary_field(const struct scanned_document *p,
-                                   const struct recognised_field *v, bool is_first, json_t *field)
+static void rename_field_of_extra_document(const struct scanned_document *p,
+                                           const struct recognised_field *v, bool is_first,
+                                           json_t *field)
 {
     static const char why[] = "文件中有多份材料：请核对该份材料的类型和所属人员";
     json_object_set_new(field, "name", field_name_with_page(p, v->name));
     json_object_del(field, "settled_by_name");
     if (!is_first) return;
-    json_object_set_new(
-        field, "check",
-        json_sprintf("%s%s%s", why, v->check.n > 0 ? "；" : "", json_member_str(field, "check")));
+    json_object_set_new(field, "check",
+                        json_sprintf("%s%s%s", why, v->review_reason.n > 0 ? "；" : "",
+                                     json_member_str(field, "check")));
 }
 
-static enum gz_err append_result_field(const struct scanned_document *p, json_t *field,
-                                       json_t *fields)
+static enum gz_err append_field_to_json_result(const struct scanned_document *p, json_t *field,
+                                               json_t *fields)
 {
     json_object_set_new(field, "confidence", json_integer(recognition_field_confidence(field)));
     json_object_set_new(field, "paper", json_integer(p->number));
@@ -390,110 +405,120 @@ static enum gz_err append_result_field(const struct scanned_document *p, json_t 
 /* Flags for review the values that may belong to another document on the same scanned sheet. If
  * that document is only the back of the same identity card, just the address is flagged: the back
  * shares no labels with the front, but its text can merge into the address. */
-static enum gz_err flag_values_on_shared_sheet(const struct scanned_document *p, struct values *all)
+static enum gz_err flag_values_on_shared_sheet(const struct scanned_document *p,
+                                               struct document_field_values  *all)
 {
     for (size_t i = 0; i < all->n; i++) {
         struct recognised_field *v = &all->list[i];
-        if (p->is_of_anyone && !p->is_other)
+        if (p->is_owner_ambiguous && !p->is_secondary)
             TRY(recognised_field_flag_for_review(v,
                                                  "文件中有多人的身份证，请核对该背面的所属人员"));
-        if (p->beside.label == NULL || (p->beside.is_back && v->form != VALUE_ADDRESS)) continue;
+        if (p->second_document.label == NULL ||
+            (p->second_document.is_back && v->format != VALUE_ADDRESS))
+            continue;
         v->settled_by_name = false;
-        if (v->check.n > 0) continue;
-        TRY(buf_addf(&v->check, "同一页上另有一份材料（%s），未读取：请对照图片，或分开扫描",
-                     p->beside.label));
+        if (v->review_reason.n > 0) continue;
+        TRY(buf_addf(&v->review_reason,
+                     "同一页上另有一份材料（%s），未读取：请对照图片，或分开扫描",
+                     p->second_document.label));
     }
     return GZ_OK;
 }
 
-static enum gz_err report_unassigned_numbers(const struct scanned_document *p,
-                                             const struct values *all, struct date today,
-                                             json_t *fields)
+static enum gz_err report_numbers_not_in_any_field(const struct scanned_document      *p,
+                                                   const struct document_field_values *all,
+                                                   struct date today, json_t *fields)
 {
-    for (size_t i = 0, n = 0; i < excerpt_piece_count(&p->all); i++) {
+    for (size_t i = 0, n = 0; i < ocr_excerpt_piece_count(&p->full_text); i++) {
         DEFER(recognised_field_fini) struct recognised_field v = {.name = bytes_str("其他号码")};
-        DEFER(value_fini) struct value                       found = {0};
+        DEFER(value_match_fini) struct value_match           found = {0};
         char                                                 name[48] = "其他号码";
-        const size_t       from = excerpt_piece_offset(&p->all, i);
-        const struct bytes line =
-            bytes_slice(buf_bytes(&p->all.text), from, excerpt_piece_offset(&p->all, i + 1));
-        const enum gz_err e = unmatched_number_find(
-            &(struct extracted_values){all->list, all->n, &p->rules}, line, today, &found);
+        const size_t       from = ocr_excerpt_piece_offset(&p->full_text, i);
+        const struct bytes line = bytes_slice(buf_bytes(&p->full_text.text), from,
+                                              ocr_excerpt_piece_offset(&p->full_text, i + 1));
+        const enum gz_err  e = find_number_missed_by_fields(
+             &(struct extracted_fields_with_rules){all->list, all->n, &p->rules}, line, today,
+             &found);
         if (e == GZ_MISSING) continue;
         TRY(e);
-        TRY(store_found_value(&v, &p->all, from, &found));
+        TRY(store_found_value(&v, &p->full_text, from, &found));
         TRY(recognised_field_flag_for_review(&v, "无法确定该号码所属的栏目或材料，请对照图片"));
         if (++n > 1) (void)snprintf(name, sizeof name, "其他号码%zu", n);
-        json_t *field = value_json(&v);
+        json_t *field = recognised_field_to_json(&v);
         json_object_set_new(field, "name", field_name_with_page(p, bytes_str(name)));
-        TRY(append_result_field(p, field, fields));
+        TRY(append_field_to_json_result(p, field, fields));
     }
     return GZ_OK;
 }
 
 /* Adds a field for unrecognised content, with the content's position and first lines. */
 static enum gz_err add_unknown_content_field(const struct scanned_document *p,
-                                             const struct page_text        *lines,
+                                             const struct page_ocr_text    *lines,
                                              struct recognised_field *v, json_t *fields)
 {
-    enum { SHOWN_MAX = 60 }; /* In bytes. The line that crosses the limit is still shown in full. */
+    /* Lines of the unrecognised content are quoted until the quote has this many bytes. A line is
+     * never cut. */
+    enum { SHOWN_MAX = 60 };
     for (size_t i = 0; i < lines->n && v->text.n < SHOWN_MAX; i++) {
         if (v->text.n > 0) TRY(buf_add_byte(&v->text, ' '));
-        TRY(buf_add(&v->text, line_text_at(lines, i)));
+        TRY(buf_add(&v->text, page_text_of_line(lines, i)));
     }
     if (v->text.n == 0) TRY(buf_add_str(&v->text, "（看不清）"));
-    json_t *field = value_json(v);
+    json_t *field = recognised_field_to_json(v);
     json_object_set_new(field, "name", field_name_with_page(p, v->name));
-    return append_result_field(p, field, fields);
+    return append_field_to_json_result(p, field, fields);
 }
 
 /* Reports unrecognised content that shares a sheet with an identity card or licence. */
 static enum gz_err report_unknown_text_on_sheet(const struct scanned_document *p, json_t *fields)
 {
-    DEFER(page_text_fini) struct page_text               rest = {0};
+    DEFER(page_ocr_text_fini) struct page_ocr_text       rest = {0};
     DEFER(recognised_field_fini) struct recognised_field v = {.name = bytes_str("其他内容")};
-    if (!p->rules.is_tight || p->beside.label != NULL) return GZ_OK;
+    if (!p->rules.has_no_colons || p->second_document.label != NULL) return GZ_OK;
     TRY(sheet_find_unknown_document(&p->paper->pages[p->from], &p->rules, &rest));
     if (rest.n == 0) return GZ_OK;
     /* Have the accurate OCR model reread the unrecognised lines: a better reading may identify
      * them. */
     for (size_t i = 0; i < rest.n; i++)
         if (rest.lines[i].origin != NULL) rest.lines[i].origin->is_used = true;
-    v.spot = text_region_of_lines(&rest, 0, rest.n);
+    v.region = bounding_region_of_lines(&rest, 0, rest.n);
     TRY(recognised_field_flag_for_review(&v, "同一页上另有未识别的材料：请对照图片，或分开扫描"));
     return add_unknown_content_field(p, &rest, &v, fields);
 }
 
-/* Reports a sheet's unreadable area, which may hide another document. Contracts are exempt, since
- * their sheets hold only their own text. */
+/* Flags an unreadable area of a scanned sheet for review, because it may hide another document.
+ * Contracts are exempt, since other documents are not copied onto their pages. */
 static enum gz_err report_unreadable_area(const struct scanned_document *p, json_t *fields)
 {
-    struct page_text                      *sheet = &p->file->pages[p->paper->pages[p->from].sheet];
-    DEFER(page_text_fini) struct page_text aslant = page_draft_new_empty(sheet);
+    struct page_ocr_text *sheet = &p->file->pages[p->paper->pages[p->from].sheet];
+    DEFER(page_ocr_text_fini) struct page_ocr_text       aslant = editable_page_new_empty(sheet);
     DEFER(recognised_field_fini) struct recognised_field v = {.name = bytes_str("未读出的内容")};
-    if (sheet->unread[2] == 0 || p->on_sheet > 1 || !document_type_is_form(&p->rules)) return GZ_OK;
+    if (sheet->unreadable_area[2] == 0 || p->number_on_sheet > 1 ||
+        !document_type_is_form(&p->rules))
+        return GZ_OK;
     for (size_t i = 0; i < sheet->n; i++)
-        if (sheet->lines[i].is_overprint) TRY(page_draft_append_line(&aslant, sheet, i));
-    v.spot.page = sheet->sheet + 1;
-    memcpy(v.spot.box, sheet->unread, sizeof v.spot.box);
+        if (sheet->lines[i].is_overprint) TRY(editable_page_append_line(&aslant, sheet, i));
+    v.region.page = sheet->sheet + 1;
+    memcpy(v.region.box, sheet->unreadable_area, sizeof v.region.box);
     TRY(recognised_field_flag_for_review(
         &v, "此处有无法去除的水印或倾斜的材料，可能有材料未识别：请对照图片，"
             "或摆正、分开扫描"));
     return add_unknown_content_field(p, &aslant, &v, fields);
 }
 
-/* Reports the first unclassified page in a file with a card or licence; it may be a card that is
- * too faint to classify. Nearly empty pages, such as the back of a sheet, are skipped. */
+/* If the file also holds an identity card or licence, flags the first page of unknown type for
+ * review, because it may be another card that is too faint to classify. Nearly empty pages are
+ * skipped. */
 static enum gz_err report_unclassified_page(const struct scanned_document *p, json_t *fields)
 {
     enum { LINES_MIN = 3 };
     for (unsigned page = p->from; page < p->to; page++) {
         DEFER(recognised_field_fini) struct recognised_field v = {.name = bytes_str("其他内容")};
-        const struct page_text *t = &p->paper->pages[page], *sheet = &p->file->pages[t->sheet];
-        struct scanned_document own = *p;
-        if (t->n < LINES_MIN && sheet->unread[2] == 0) continue;
+        const struct page_ocr_text *t = &p->paper->pages[page], *sheet = &p->file->pages[t->sheet];
+        struct scanned_document     own = *p;
+        if (t->n < LINES_MIN && sheet->unreadable_area[2] == 0) continue;
         own.from = page;
-        v.spot = text_region_of_lines(sheet, 0, sheet->n);
+        v.region = bounding_region_of_lines(sheet, 0, sheet->n);
         TRY(recognised_field_flag_for_review(&v, "未能识别本页的材料类型：请对照图片"));
         return add_unknown_content_field(&own, t, &v, fields);
     }
@@ -503,11 +528,11 @@ static enum gz_err report_unclassified_page(const struct scanned_document *p, js
 static enum gz_err add_document_fields(struct scanned_document *p, struct date today,
                                        json_t *fields)
 {
-    const size_t                           before = json_array_size(fields);
-    DEFER(field_values_fini) struct values all = {.n = 0};
+    const size_t                                          before = json_array_size(fields);
+    DEFER(field_values_fini) struct document_field_values all = {.n = 0};
     if (p->rules.fields == NULL) {
         mark_all_lines_for_reread(p);
-        return p->is_with_certificate ? report_unclassified_page(p, fields) : GZ_OK;
+        return p->file_has_card_or_licence ? report_unclassified_page(p, fields) : GZ_OK;
     }
     TRY(collect_document_text(p));
     TRY(find_document_values(p, &all));
@@ -516,41 +541,43 @@ static enum gz_err add_document_fields(struct scanned_document *p, struct date t
     TRY(flag_values_on_shared_sheet(p, &all));
     for (size_t i = 0; i < all.n; i++) {
         const struct recognised_field *v = &all.list[i];
-        if (v->text.n == 0 && !v->is_needed) continue;
+        if (v->text.n == 0 && !v->is_required) continue;
         if (v->text.n == 0) mark_all_lines_for_reread(p);
-        json_t *field = value_json(v);
-        if (p->is_other) rename_secondary_field(p, v, json_array_size(fields) == before, field);
-        TRY(append_result_field(p, field, fields));
+        json_t *field = recognised_field_to_json(v);
+        if (p->is_secondary)
+            rename_field_of_extra_document(p, v, json_array_size(fields) == before, field);
+        TRY(append_field_to_json_result(p, field, fields));
     }
-    TRY(report_unassigned_numbers(p, &all, today, fields));
+    TRY(report_numbers_not_in_any_field(p, &all, today, fields));
     TRY(report_unreadable_area(p, fields));
     return report_unknown_text_on_sheet(p, fields);
 }
 
-/* --- the file --------------------------------------------------------------------------------- */
+/* --- Combining all documents of a scanned file ------------------------------------------------ */
 
 /* The document type of a whole scanned file, which is the type of its first document. The two sides
  * of an identity card count as one document, in either order. */
-struct main_document_kind {
-    enum recognition_kind kind;
-    bool                  has[RECOGNITION_KINDS_N];
+struct main_document_type_tracker {
+    enum ocr_document_type kind;
+    bool                   seen[RECOGNITION_KINDS_N];
 };
 
-static bool is_id_card_side(enum recognition_kind kind)
+static bool is_id_card_side(enum ocr_document_type kind)
 {
     return kind == RECOGNITION_ID_FRONT || kind == RECOGNITION_ID_BACK;
 }
 
 /* Records the type of the file's next document. Returns false if that document is not part of the
  * file's first (main) document. */
-static bool continues_main_document(struct main_document_kind *f, enum recognition_kind kind)
+static bool record_and_test_main_document(struct main_document_type_tracker *main_type,
+                                          enum ocr_document_type             kind)
 {
     if (kind == RECOGNITION_UNKNOWN) return true;
-    const bool is_first = f->kind == RECOGNITION_UNKNOWN;
-    const bool is_its =
-        is_first || (is_id_card_side(f->kind) && is_id_card_side(kind) && !f->has[kind]);
-    if (is_first || (is_its && kind == RECOGNITION_ID_FRONT)) f->kind = kind;
-    f->has[kind] = true;
+    const bool is_first = main_type->kind == RECOGNITION_UNKNOWN;
+    const bool is_its = is_first || (is_id_card_side(main_type->kind) && is_id_card_side(kind) &&
+                                     !main_type->seen[kind]);
+    if (is_first || (is_its && kind == RECOGNITION_ID_FRONT)) main_type->kind = kind;
+    main_type->seen[kind] = true;
     return is_its;
 }
 
@@ -560,35 +587,37 @@ static json_t *describe_scanned_pages(const struct split_documents *d)
 {
     json_t *pages = json_array();
     for (unsigned i = 0; i < d->paper.pages_n; i++) {
-        const struct page_text *t = &d->paper.pages[i];
-        if (d->roles[i].number > 1) continue;
+        const struct page_ocr_text *t = &d->paper.pages[i];
+        if (d->classifications[i].number_on_sheet > 1) continue;
         (void)json_array_append_new(
             pages, json_pack("{s:i, s:i, s:i, s:s}", "width", t->width, "height", t->height, "turn",
-                             (int)t->turn, "kind", recognition_kind_identifier(d->roles[i].kind)));
+                             (int)t->rotation, "kind",
+                             ocr_document_type_identifier(d->classifications[i].kind)));
     }
     return pages;
 }
 
-static json_t *describe_found_document(const struct page_text *first, enum recognition_kind kind)
+static json_t *describe_found_document(const struct page_ocr_text *first,
+                                       enum ocr_document_type      kind)
 {
-    const struct ocr_text_region s = text_region_of_lines(first, 0, first->n);
-    return json_pack("{s:s, s:s, s:i, s:[i,i,i,i]}", "kind", recognition_kind_identifier(kind),
-                     "label", recognition_kind_label(kind), "page", (int)s.page, "box", s.box[0],
-                     s.box[1], s.box[2], s.box[3]);
+    const struct ocr_text_region s = bounding_region_of_lines(first, 0, first->n);
+    return json_pack("{s:s, s:s, s:i, s:[i,i,i,i]}", "kind", ocr_document_type_identifier(kind),
+                     "label", ocr_document_type_chinese_name(kind), "page", (int)s.page, "box",
+                     s.box[0], s.box[1], s.box[2], s.box[3]);
 }
 
-static unsigned count_id_fronts_up_to_sheet(const struct split_documents *d, unsigned sheet)
+static unsigned count_id_card_fronts_up_to_sheet(const struct split_documents *d, unsigned sheet)
 {
     unsigned n = 0;
     for (unsigned i = 0; i < d->paper.pages_n; i++)
-        n += d->paper.pages[i].sheet <= sheet && d->roles[i].kind == RECOGNITION_ID_FRONT;
+        n += d->paper.pages[i].sheet <= sheet && d->classifications[i].kind == RECOGNITION_ID_FRONT;
     return n;
 }
 
 static bool has_id_card_or_licence(const struct split_documents *d, const struct ocr_rules *rules)
 {
     for (unsigned i = 0; i < d->paper.pages_n; i++)
-        if (ocr_rules_for_type(rules, d->roles[i].kind).is_tight) return true;
+        if (ocr_rules_for_type(rules, d->classifications[i].kind).has_no_colons) return true;
     return false;
 }
 
@@ -596,7 +625,7 @@ static bool has_id_card_or_licence(const struct split_documents *d, const struct
 static enum gz_err write_all_page_text(const struct paper *p, struct buf *out)
 {
     for (unsigned page = 0; page < p->pages_n; page++) {
-        const struct page_text *t = &p->pages[page];
+        const struct page_ocr_text *t = &p->pages[page];
         for (size_t i = 0; i < t->n; i++) {
             const bool is_in_row = i + 1 < t->n && t->places[i + 1].row == t->places[i].row;
             TRY(buf_add(out, buf_bytes(&t->lines[i].text)));
@@ -607,37 +636,38 @@ static enum gz_err write_all_page_text(const struct paper *p, struct buf *out)
 }
 
 enum gz_err extract_scanned_fields(struct paper *p, const struct ocr_rules *rules,
-                                   enum recognition_kind kind, struct date today, json_t **out)
+                                   enum ocr_document_type kind, struct date today, json_t **out)
 {
     DEFER(json_unref) json_t  *fields = json_array(), *papers = json_array();
     DEFER(buf_fini) struct buf text = {0};
     DEFER(split_documents_fini) struct split_documents d = {.remarks = NULL};
-    struct main_document_kind                          file = {0};
+    struct main_document_type_tracker                  file = {0};
     TRY(split_scan_into_documents(p, rules, kind, &d));
     for (unsigned from = 0, to; from < d.paper.pages_n; from = to) {
         DEFER(scanned_document_fini)
         struct scanned_document     scanned_document = {.file = p, .paper = &d.paper, .from = from};
-        const struct page_text     *first = &d.paper.pages[from];
-        const enum recognition_kind own = d.roles[from].kind;
-        for (to = from + 1; to < d.paper.pages_n && !d.roles[to].begins;) to++;
+        const struct page_ocr_text *first = &d.paper.pages[from];
+        const enum ocr_document_type own = d.classifications[from].kind;
+        for (to = from + 1; to < d.paper.pages_n && !d.classifications[to].starts_document;) to++;
         TRY(json_append(papers, describe_found_document(first, own)));
         scanned_document.to = to, scanned_document.number = (unsigned)json_array_size(papers);
-        scanned_document.on_sheet = d.roles[from].number;
+        scanned_document.number_on_sheet = d.classifications[from].number_on_sheet;
         scanned_document.rules = ocr_rules_for_type(rules, own);
-        scanned_document.is_other = !continues_main_document(&file, own);
-        scanned_document.is_of_anyone =
-            own == RECOGNITION_ID_BACK && count_id_fronts_up_to_sheet(&d, first->sheet) > 1;
-        scanned_document.is_with_certificate = has_id_card_or_licence(&d, rules);
-        TRY(page_find_second_document(rules, first, own, today, &scanned_document.beside));
+        scanned_document.is_secondary = !record_and_test_main_document(&file, own);
+        scanned_document.is_owner_ambiguous =
+            own == RECOGNITION_ID_BACK && count_id_card_fronts_up_to_sheet(&d, first->sheet) > 1;
+        scanned_document.file_has_card_or_licence = has_id_card_or_licence(&d, rules);
+        TRY(page_find_second_document(rules, first, own, today, &scanned_document.second_document));
         TRY(add_document_fields(&scanned_document, today, fields));
     }
-    for (unsigned i = 0; i < d.paper.pages_n; i++) page_draft_copy_used_marks(&d.paper.pages[i]);
+    for (unsigned i = 0; i < d.paper.pages_n; i++)
+        mark_used_source_lines_for_reread(&d.paper.pages[i]);
     TRY(write_all_page_text(p, &text));
-    *out =
-        JSON_OBJECT_OF(PUT("kind", recognition_kind_identifier(file.kind)),
-                       PUT("label", recognition_kind_label(file.kind)),
-                       PUT("fields", json_incref(fields)), PUT("pages", describe_scanned_pages(&d)),
-                       PUT("more", json_integer((int)p->more)), PUT("text", buf_bytes(&text)),
-                       PUT("papers", json_incref(papers)), PUT("remarks", json_incref(d.remarks)));
+    *out = JSON_OBJECT_OF(
+        PUT("kind", ocr_document_type_identifier(file.kind)),
+        PUT("label", ocr_document_type_chinese_name(file.kind)), PUT("fields", json_incref(fields)),
+        PUT("pages", describe_scanned_pages(&d)), PUT("more", json_integer((int)p->unread_pages_n)),
+        PUT("text", buf_bytes(&text)), PUT("papers", json_incref(papers)),
+        PUT("remarks", json_incref(d.remarks)));
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }

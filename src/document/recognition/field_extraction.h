@@ -1,10 +1,10 @@
 /* Extracts fields from a file's recognised lines, as the JSON described in recognition.h. */
 #pragma once
 #include "base/date.h"
-#include "document/recognition/scanned_pages.h"
+#include "document/recognition/multi_page_ocr.h"
 #include "document/recognition/ocr_rules.h"
 
 /* Extracts the fields of the scanned pages `p` into a JSON result. If `kind` is
  * RECOGNITION_UNKNOWN, the document type of each page is detected. */
 enum gz_err extract_scanned_fields(struct paper *p, const struct ocr_rules *rules,
-                                   enum recognition_kind kind, struct date today, json_t **out);
+                                   enum ocr_document_type kind, struct date today, json_t **out);

@@ -9,9 +9,12 @@ enum image_format { IMAGE_JPEG, IMAGE_PNG, IMAGE_TIFF, IMAGE_BMP, IMAGE_PDF };
 enum {
     IMAGE_SIDE_MAX = 20000, /* The largest width or height, in pixels. */
     IMAGE_PIXELS_MAX =
-        110 * 1000 * 1000, /* A decoded pixel takes 4 bytes. A3 at 600 dpi has 70 million. */
-    IMAGE_PAGES_MAX = 60,  /* Only this many pages of a file are read. */
-    IMAGE_SCANS_MAX = 100, /* Scans per JPEG. Each scan costs a pass over the whole image. */
+        110 * 1000 *
+        1000, /* The pixel limit. A decoded pixel takes 4 bytes; A3 at 600 dpi has 70 million. */
+    IMAGE_PAGES_MAX = 60, /* Only this many pages of a file are read. */
+    /* The most scans (passes of a progressive JPEG) per file. Decoding each one processes the whole
+     * image. */
+    IMAGE_SCANS_MAX = 100,
 };
 
 struct image_header {

@@ -4,7 +4,7 @@
 
 #include "base/refusal.h"
 #include "document/recognition/built_in_papers.h"
-#include "document/recognition/text_search.h"
+#include "document/recognition/substring_search.h"
 
 struct ocr_rules {
     struct yaml_tree       *tree;
@@ -12,26 +12,27 @@ struct ocr_rules {
     struct printed_labels   labels[RECOGNITION_KINDS_N];
 };
 
-static bool is_yes(const struct yaml_node *n)
+static bool is_yaml_yes(const struct yaml_node *n)
 {
     return n != NULL && bytes_eq(n->text, bytes_str("是"));
 }
 
-struct document_type_rules ocr_rules_for_type(const struct ocr_rules *r, enum recognition_kind kind)
+struct document_type_rules ocr_rules_for_type(const struct ocr_rules *r,
+                                              enum ocr_document_type  kind)
 {
     const struct yaml_node *k = r->kinds[kind];
     if (k == NULL) return (struct document_type_rules){0};
     return (struct document_type_rules){
-        .signs = yaml_get(k, "凭据"),
+        .keywords = yaml_get(k, "凭据"),
         .titles = yaml_get(k, "题名"),
-        .needed = yaml_get(k, "必印"),
-        .strange = yaml_get(k, "不印"),
+        .required_words = yaml_get(k, "必印"),
+        .excluding_words = yaml_get(k, "不印"),
         .fields = yaml_get(k, "字段"),
         .clauses = yaml_get(k, "条款"),
-        .heads = yaml_get(k, "分栏"),
+        .party_headings = yaml_get(k, "分栏"),
         .labels = (const struct printed_label *)(const void *)r->labels[kind].list.p,
         .labels_n = r->labels[kind].list.n / sizeof(struct printed_label),
-        .is_tight = is_yes(yaml_get(k, "紧连"))};
+        .has_no_colons = is_yaml_yes(yaml_get(k, "紧连"))};
 }
 
 struct ocr_field_rule ocr_field_rule_parse(const struct yaml_node *field)
@@ -39,9 +40,9 @@ struct ocr_field_rule ocr_field_rule_parse(const struct yaml_node *field)
     const struct yaml_node *form = yaml_get(field, "类型");
     struct ocr_field_rule   f = {.name = field->key,
                                  .labels = yaml_get(field, "标签"),
-                                 .words = yaml_get(field, "行文"),
+                                 .lead_in_phrases = yaml_get(field, "行文"),
                                  .choices = yaml_get(field, "选项"),
-                                 .is_needed = is_yes(yaml_get(field, "必有"))};
+                                 .is_required = is_yaml_yes(yaml_get(field, "必有"))};
     f.form = f.choices != NULL ? VALUE_CHOICE
              : form == NULL    ? VALUE_TEXT
                                : value_format_from_name(form->text);
@@ -50,7 +51,7 @@ struct ocr_field_rule ocr_field_rule_parse(const struct yaml_node *field)
 
 bool document_type_is_form(const struct document_type_rules *kind)
 {
-    return kind->is_tight || kind->heads != NULL;
+    return kind->has_no_colons || kind->party_headings != NULL;
 }
 
 const struct printed_label *find_label_equal_to_line(const struct document_type_rules *kind,
@@ -69,18 +70,18 @@ bool is_part_of_party_heading(const struct document_type_rules *kind, struct byt
 {
     for (size_t i = 0; i < kind->labels_n && piece.n > 0; i++) {
         const struct printed_label *l = &kind->labels[i];
-        if (l->is_head && text_search(l->text, piece) != NULL) return true;
+        if (l->is_heading && text_find_substring(l->text, piece) != NULL) return true;
     }
     return false;
 }
 
-/* --- checks ------------------------------------------------------------------------------------
- */
+/* --- Validating the OCR rules --- */
 
-static enum gz_err report_rules_error(const struct yaml_node *n, const char *what, struct buf *why)
+static enum gz_err report_rules_error(const struct yaml_node *n, const char *problem,
+                                      struct buf *why)
 {
     return buf_addf(why, "第 %u 行：“%.*s”%s\n", n->line, (int)n->key.n, (const char *)n->key.p,
-                    what);
+                    problem);
 }
 
 static enum gz_err check_list_of_strings(const struct yaml_node *list, struct buf *why)
@@ -92,8 +93,8 @@ static enum gz_err check_list_of_strings(const struct yaml_node *list, struct bu
 }
 
 /* Checks that each key of `map` is one of `names`, and that each list holds only text. */
-static enum gz_err check_members(const struct yaml_node *map, const char *const *names, size_t n,
-                                 struct buf *why)
+static enum gz_err check_allowed_yaml_keys(const struct yaml_node *map, const char *const *names,
+                                           size_t n, struct buf *why)
 {
     for (const struct yaml_node *m = map->first; m != NULL; m = m->next) {
         size_t i = 0;
@@ -106,22 +107,23 @@ static enum gz_err check_members(const struct yaml_node *map, const char *const 
     return GZ_OK;
 }
 
-static bool is_list(const struct yaml_node *n)
+static bool is_yaml_list_or_absent(const struct yaml_node *n)
 {
     return n == NULL || n->kind == YAML_SEQUENCE;
 }
 
-static enum gz_err check_field(const struct yaml_node *node, struct buf *why)
+static enum gz_err check_field_rule(const struct yaml_node *node, struct buf *why)
 {
     static const char *const names[] = {"标签", "行文", "类型", "选项", "必有"};
     if (node->kind != YAML_MAP)
         return report_rules_error(node, "应当写成 {标签: […], 类型: …}", why);
     const struct ocr_field_rule f = ocr_field_rule_parse(node);
-    TRY(check_members(node, names, COUNT_OF(names), why));
+    TRY(check_allowed_yaml_keys(node, names, COUNT_OF(names), why));
     if (f.form == VALUE_FORMS_N) TRY(report_rules_error(node, "的类型无法识别", why));
-    if (f.labels == NULL && f.words == NULL)
+    if (f.labels == NULL && f.lead_in_phrases == NULL)
         TRY(report_rules_error(node, "既没有标签也没有行文", why));
-    if (!is_list(f.labels) || !is_list(f.words) || !is_list(f.choices))
+    if (!is_yaml_list_or_absent(f.labels) || !is_yaml_list_or_absent(f.lead_in_phrases) ||
+        !is_yaml_list_or_absent(f.choices))
         TRY(report_rules_error(node, "的标签、行文、选项应当写成 […]", why));
     return GZ_OK;
 }
@@ -145,15 +147,15 @@ static enum gz_err check_document_type_rules(const struct yaml_node *node, struc
     static const char *const names[] = {"凭据",     "题名", "必印", "不印", "栏内标签",
                                         "其他标签", "字段", "条款", "分栏", "紧连"};
     if (node->kind != YAML_MAP) return report_rules_error(node, "下面没有规则", why);
-    TRY(check_members(node, names, COUNT_OF(names), why));
+    TRY(check_allowed_yaml_keys(node, names, COUNT_OF(names), why));
     const struct yaml_node *signs = yaml_get(node, "凭据"), *fields = yaml_get(node, "字段");
     if (signs == NULL || signs->kind != YAML_SEQUENCE || fields == NULL || fields->kind != YAML_MAP)
         return report_rules_error(node, "下面要有凭据 […] 和字段 {…}", why);
     for (size_t i = 1; i < LISTS_N; i++)
-        if (!is_list(yaml_get(node, names[i])))
+        if (!is_yaml_list_or_absent(yaml_get(node, names[i])))
             TRY(report_rules_error(yaml_get(node, names[i]), "应当写成 […]", why));
     for (const struct yaml_node *f = fields->first; f != NULL; f = f->next)
-        TRY(check_field(f, why));
+        TRY(check_field_rule(f, why));
     const struct yaml_node *heads = yaml_get(node, "分栏");
     if (heads != NULL && heads->count == 0) TRY(report_rules_error(heads, "下面没有内容", why));
     TRY(check_map_of_string_lists(heads, why));
@@ -170,7 +172,7 @@ enum gz_err ocr_rules_new(struct bytes text, struct ocr_rules **out, struct buf 
     const struct yaml_node *root = yaml_tree_root(r->tree);
     if (root->kind != YAML_MAP) return refuse(why, GZ_MALFORMED, "文件里没有规则\n");
     for (const struct yaml_node *k = root->first; k != NULL; k = k->next) {
-        const enum recognition_kind kind = recognition_kind_from_name(k->key);
+        const enum ocr_document_type kind = ocr_document_type_from_name(k->key);
         if (kind == RECOGNITION_KINDS_N || kind == RECOGNITION_UNKNOWN) {
             TRY(report_rules_error(k, "不是能识别的材料", why));
             continue;
@@ -179,7 +181,7 @@ enum gz_err ocr_rules_new(struct bytes text, struct ocr_rules **out, struct buf 
         r->kinds[kind] = k;
     }
     if (why->n > before) return GZ_MALFORMED;
-    for (enum recognition_kind k = 0; k < RECOGNITION_KINDS_N; k++)
+    for (enum ocr_document_type k = 0; k < RECOGNITION_KINDS_N; k++)
         TRY(printed_labels_from_rules(r->kinds[k], &r->labels[k]));
     *out = r;
     r = NULL;

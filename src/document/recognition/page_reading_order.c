@@ -3,18 +3,18 @@
 #include <math.h>
 #include <stdlib.h>
 
-#include "document/recognition/page_read.h"
+#include "document/recognition/page_ocr.h"
 
-/* A page's skew. `middle` is the slope of a row at mid-page, and `more` is the change in slope per
- * pixel further down. */
+/* A page's skew: the slope of a text row at mid-page, and the change in that slope per pixel
+ * further down. */
 struct page_skew {
-    float middle, more;
+    float slope_at_middle, slope_change;
 };
 
-static float deskewed_y(const struct page_text *t, struct page_skew s, float x, float y)
+static float deskewed_y(const struct page_ocr_text *t, struct page_skew s, float x, float y)
 {
     const float from_middle = y - (float)t->height / 2;
-    return y - (s.middle + s.more * from_middle) * (x - (float)t->width / 2);
+    return y - (s.slope_at_middle + s.slope_change * from_middle) * (x - (float)t->width / 2);
 }
 
 static int compare_floats(const void *a, const void *b)
@@ -30,24 +30,26 @@ static float median_of(float *values, size_t n)
     return n == 0 ? 0 : values[n / 2];
 }
 
-/* --- the slant -------------------------------------------------------------------------------- */
+/* --- Estimating how much the scanned page is skewed ------------------------------------------- */
 
-struct skew_search {
-    const struct page_text *t;
-    float                   bin; /* The height of one bin in the histogram of line ends. */
-    size_t                  bins_n;
-    float                  *bins, *values; /* `values` is scratch space with one entry per line. */
+struct skew_estimator {
+    const struct page_ocr_text *t;
+    /* The bin size, in pixels, of the histogram that counts the y positions of the text lines'
+     * ends. */
+    float                       bin;
+    size_t                      bins_n;
+    float *bins, *values; /* `values` is scratch space with one entry per line. */
 };
 
-static void skew_search_fini(struct skew_search *s)
+static void skew_estimator_fini(struct skew_estimator *s)
 {
     free(s->bins);
     free(s->values);
 }
 
-static enum gz_err skew_search_init(struct skew_search *s, const struct page_text *t)
+static enum gz_err skew_estimator_init(struct skew_estimator *s, const struct page_ocr_text *t)
 {
-    *s = (struct skew_search){.t = t, .values = calloc(t->n + 1, sizeof *s->values)};
+    *s = (struct skew_estimator){.t = t, .values = calloc(t->n + 1, sizeof *s->values)};
     if (s->values == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < t->n; i++) s->values[i] = t->lines[i].place.height;
     s->bin = fmaxf(median_of(s->values, t->n) / 3, 1);
@@ -56,7 +58,7 @@ static enum gz_err skew_search_init(struct skew_search *s, const struct page_tex
     return s->bins == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-static void add_y_to_skew_histogram(const struct skew_search *s, float y)
+static void add_y_to_skew_histogram(const struct skew_estimator *s, float y)
 {
     const float at = (y + (float)s->t->height) / s->bin;
     if (!(at >= 0) || at >= (float)(s->bins_n - 1)) return;
@@ -66,7 +68,7 @@ static void add_y_to_skew_histogram(const struct skew_search *s, float y)
 }
 
 /* Scores a candidate slant by how tightly the ends of lines cluster into rows. */
-static float score_skew_candidate(const struct skew_search *s, struct page_skew slant)
+static float score_skew_candidate(const struct skew_estimator *s, struct page_skew slant)
 {
     float worth = 0;
     memset(s->bins, 0, s->bins_n * sizeof *s->bins);
@@ -83,13 +85,13 @@ static float score_skew_candidate(const struct skew_search *s, struct page_skew 
 
 /* Estimates the slant from long lines, then searches around that estimate. The slants of short
  * lines are too noisy to use. */
-static enum gz_err estimate_page_skew(const struct page_text *t, struct page_skew *out)
+static enum gz_err estimate_page_skew(const struct page_ocr_text *t, struct page_skew *out)
 {
     enum { STEPS = 10 };
-    static const float                         reach = 0.03f, reach_of_change = 0.12f;
-    DEFER(skew_search_fini) struct skew_search s;
-    size_t                                     n = 0;
-    TRY(skew_search_init(&s, t));
+    static const float slope_range = 0.03f, slope_change_range = 0.12f;
+    DEFER(skew_estimator_fini) struct skew_estimator s;
+    size_t                                           n = 0;
+    TRY(skew_estimator_init(&s, t));
     for (size_t i = 0; i < t->n; i++) {
         const struct slanted_box *b = &t->lines[i].place;
         if (b->width > 5 * b->height && !t->lines[i].is_overprint) s.values[n++] = b->uy / b->ux;
@@ -99,8 +101,8 @@ static enum gz_err estimate_page_skew(const struct page_text *t, struct page_ske
     for (int more = -STEPS; more <= STEPS; more++) {
         for (int middle = -STEPS; middle <= STEPS; middle++) {
             const float            a = (float)middle / STEPS, b = (float)more / STEPS;
-            const struct page_skew slant = {rough + reach * a,
-                                            reach_of_change * b / (float)t->height};
+            const struct page_skew slant = {rough + slope_range * a,
+                                            slope_change_range * b / (float)t->height};
             /* Among equally good slants, prefer the smallest correction. */
             const float worth = score_skew_candidate(&s, slant) - 0.01f * (fabsf(a) + fabsf(b));
             if (worth > best) best = worth, *out = slant;
@@ -109,9 +111,9 @@ static enum gz_err estimate_page_skew(const struct page_text *t, struct page_ske
     return GZ_OK;
 }
 
-/* --- rows ------------------------------------------------------------------------------------- */
+/* --- Grouping lines into rows ----------------------------------------------------------------- */
 
-struct placed_line {
+struct line_with_deskewed_position {
     struct text_line              line;
     struct deskewed_line_position place;
 };
@@ -123,31 +125,36 @@ static float vertical_middle_of_line(const struct deskewed_line_position *p)
 
 static int compare_vertical_positions(const void *a, const void *b)
 {
-    const float x = vertical_middle_of_line(&((const struct placed_line *)a)->place);
-    const float y = vertical_middle_of_line(&((const struct placed_line *)b)->place);
+    const float x =
+        vertical_middle_of_line(&((const struct line_with_deskewed_position *)a)->place);
+    const float y =
+        vertical_middle_of_line(&((const struct line_with_deskewed_position *)b)->place);
     return (x > y) - (x < y);
 }
 
 static int compare_reading_order(const void *a, const void *b)
 {
-    const struct deskewed_line_position *x = &((const struct placed_line *)a)->place;
-    const struct deskewed_line_position *y = &((const struct placed_line *)b)->place;
+    const struct deskewed_line_position *x =
+        &((const struct line_with_deskewed_position *)a)->place;
+    const struct deskewed_line_position *y =
+        &((const struct line_with_deskewed_position *)b)->place;
     if (x->row != y->row) return x->row < y->row ? -1 : 1;
     return (x->left > y->left) - (x->left < y->left);
 }
 
-static struct deskewed_line_position place_of(const struct page_text *t, struct page_skew s,
-                                              const struct slanted_box *b)
+static struct deskewed_line_position deskewed_position_of_box(const struct page_ocr_text *t,
+                                                              struct page_skew            s,
+                                                              const struct slanted_box   *b)
 {
     const float y = deskewed_y(t, s, b->x, b->y);
-    const float x = b->x + s.middle * (b->y - (float)t->height / 2);
+    const float x = b->x + s.slope_at_middle * (b->y - (float)t->height / 2);
     return (struct deskewed_line_position){x - b->width / 2, y - b->height / 2, x + b->width / 2,
                                            y + b->height / 2, 0};
 }
 
 /* Assigns row numbers to lines sorted from top to bottom. A line joins the current row if its
  * middle is within about half a line height of the row's middle. */
-static void number_rows(struct placed_line *l, size_t n)
+static void assign_row_numbers(struct line_with_deskewed_position *l, size_t n)
 {
     float    middle = 0, height = 0;
     size_t   in_row = 0;
@@ -163,20 +170,21 @@ static void number_rows(struct placed_line *l, size_t n)
     }
 }
 
-enum gz_err page_text_sort_lines(struct page_text *t)
+enum gz_err page_text_sort_lines(struct page_ocr_text *t)
 {
     struct page_skew slant = {0};
     TRY(estimate_page_skew(t, &slant));
     t->places = calloc(t->n + 1, sizeof *t->places);
-    struct placed_line *list = calloc(t->n + 1, sizeof *list);
+    struct line_with_deskewed_position *list = calloc(t->n + 1, sizeof *list);
     if (t->places == NULL || list == NULL) {
         free(list);
         return GZ_MEMORY;
     }
     for (size_t i = 0; i < t->n; i++)
-        list[i] = (struct placed_line){t->lines[i], place_of(t, slant, &t->lines[i].place)};
+        list[i] = (struct line_with_deskewed_position){
+            t->lines[i], deskewed_position_of_box(t, slant, &t->lines[i].place)};
     qsort(list, t->n, sizeof *list, compare_vertical_positions);
-    number_rows(list, t->n);
+    assign_row_numbers(list, t->n);
     qsort(list, t->n, sizeof *list, compare_reading_order);
     for (size_t i = 0; i < t->n; i++) t->lines[i] = list[i].line, t->places[i] = list[i].place;
     free(list);

@@ -8,18 +8,18 @@
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "document/recognition/field_extraction.h"
-#include "document/recognition/scanned_pages.h"
+#include "document/recognition/multi_page_ocr.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/memory.h"
 
 enum { FILE_PATH_SIZE = PATH_MAX + 64 };
 
-struct recognition {
-    struct onnx       *library;
-    struct page_reader reader;
-    struct ocr_rules  *rules;
-    unsigned           threads;
+struct recognition_engine {
+    struct onnx_runtime *library;
+    struct ocr_models    reader;
+    struct ocr_rules    *rules;
+    unsigned             threads;
 };
 
 /* Finds the folder of the OCR models relative to the executable. If no candidate folder exists,
@@ -71,43 +71,45 @@ enum gz_err recognition_check_installed(const char *folder, struct buf *why)
         "缺少图像识别的运行库 %s，扫描件无法识别：请按 docs/ops/install.md（影像识别）安装", path);
 }
 
-static enum gz_err engine_open(struct recognition *r, const char *folder, struct buf *why)
+static enum gz_err load_ocr_library_and_models(struct recognition_engine *r, const char *folder,
+                                               struct buf *why)
 {
     char path[FILE_PATH_SIZE];
     find_onnx_library(folder, path);
     TRY(onnx_open(path, &r->library, why));
     (void)snprintf(path, sizeof path, "%s/find-text.onnx", folder);
-    TRY(text_detection_open_model(r->library, path, &r->reader.finder, why));
+    TRY(text_detection_open_model(r->library, path, &r->reader.detector, why));
     (void)snprintf(path, sizeof path, "%s/skim-text.onnx", folder);
-    if (access(path, F_OK) == 0) TRY(text_reader_open(r->library, path, &r->reader.skimmer, why));
+    if (access(path, F_OK) == 0)
+        TRY(text_line_ocr_model_open(r->library, path, &r->reader.fast_reader, why));
     (void)snprintf(path, sizeof path, "%s/read-text.onnx", folder);
-    return text_reader_open(r->library, path, &r->reader.reader, why);
+    return text_line_ocr_model_open(r->library, path, &r->reader.accurate_reader, why);
 }
 
-enum gz_err recognition_open(const char *folder, unsigned threads, struct recognition **out,
+enum gz_err recognition_open(const char *folder, unsigned threads, struct recognition_engine **out,
                              struct buf *why)
 {
-    DEFER(recognition_close) struct recognition *r = calloc(1, sizeof *r);
-    char                                         found[PATH_MAX] = "";
+    DEFER(recognition_close) struct recognition_engine *r = calloc(1, sizeof *r);
+    char                                                found[PATH_MAX] = "";
     if (r == NULL) return GZ_MEMORY;
     if (*folder == 0) find_model_folder(found);
     r->threads = threads;
     TRY(ocr_rules_new((struct bytes){0}, &r->rules, why));
     TRY(recognition_check_installed(folder, why));
-    TRY(engine_open(r, *folder == 0 ? found : folder, why));
+    TRY(load_ocr_library_and_models(r, *folder == 0 ? found : folder, why));
     *out = r;
     r = NULL;
     return GZ_OK;
 }
 
-void recognition_close(struct recognition **r)
+void recognition_close(struct recognition_engine **r)
 {
-    struct recognition *x = *r;
+    struct recognition_engine *x = *r;
     *r = NULL;
     if (x == NULL) return;
-    onnx_model_close(&x->reader.finder);
-    text_reader_close(&x->reader.skimmer);
-    text_reader_close(&x->reader.reader);
+    onnx_model_close(&x->reader.detector);
+    text_line_ocr_model_close(&x->reader.fast_reader);
+    text_line_ocr_model_close(&x->reader.accurate_reader);
     onnx_close(&x->library);
     ocr_rules_free(&x->rules);
     free(x);
@@ -115,7 +117,7 @@ void recognition_close(struct recognition **r)
     memory_give_back();
 }
 
-enum gz_err recognition_set_rules(struct recognition *r, struct bytes yaml, struct buf *why)
+enum gz_err recognition_set_rules(struct recognition_engine *r, struct bytes yaml, struct buf *why)
 {
     struct ocr_rules *rules = NULL;
     TRY(ocr_rules_new(yaml, &rules, why));
@@ -124,7 +126,7 @@ enum gz_err recognition_set_rules(struct recognition *r, struct bytes yaml, stru
     return GZ_OK;
 }
 
-const struct page_reader *recognition_reader(const struct recognition *r)
+const struct ocr_models *recognition_get_ocr_models(const struct recognition_engine *r)
 {
     return &r->reader;
 }
@@ -134,16 +136,16 @@ static struct date today_in_china(void)
     return date_in_beijing(clock_now());
 }
 
-static enum gz_err recognition_find_lines(struct recognition *r, struct bytes file, struct paper *p,
-                                          struct buf *why)
+static enum gz_err run_ocr_on_file(struct recognition_engine *r, struct bytes file, struct paper *p,
+                                   struct buf *why)
 {
     if (file.n <= RECOGNITION_FILE_MAX)
         return scanned_pages_run_ocr(&r->reader, file, r->threads, p, why);
     return refuse(why, GZ_LIMIT, RECOGNITION_TOO_LARGE);
 }
 
-static enum gz_err recognition_find_fields(struct recognition *r, struct paper *p,
-                                           enum recognition_kind kind, json_t **out)
+static enum gz_err extract_fields_with_rereading(struct recognition_engine *r, struct paper *p,
+                                                 enum ocr_document_type kind, json_t **out)
 {
     DEFER(json_unref) json_t *found = NULL;
     for (size_t n = 1; n > 0;) {
@@ -159,34 +161,36 @@ static enum gz_err recognition_find_fields(struct recognition *r, struct paper *
     return GZ_OK;
 }
 
-enum gz_err recognition_read(struct recognition *r, struct bytes file, enum recognition_kind kind,
-                             json_t **out, struct buf *why)
+enum gz_err recognition_extract_file_fields(struct recognition_engine *r, struct bytes file,
+                                            enum ocr_document_type kind, json_t **out,
+                                            struct buf *why)
 {
     DEFER(scanned_pages_fini) struct paper p = {0};
-    TRY(recognition_find_lines(r, file, &p, why));
-    return recognition_find_fields(r, &p, kind, out);
+    TRY(run_ocr_on_file(r, file, &p, why));
+    return extract_fields_with_rereading(r, &p, kind, out);
 }
 
-enum gz_err recognition_read_contract(struct recognition *r, struct bytes file, json_t **found,
-                                      json_t **contract, struct buf *why)
+enum gz_err recognition_extract_also_as_contract(struct recognition_engine *r, struct bytes file,
+                                                 json_t **as_detected_type, json_t **as_contract,
+                                                 struct buf *why)
 {
     DEFER(scanned_pages_fini) struct paper p = {0};
     DEFER(json_unref) json_t              *first = NULL;
-    TRY(recognition_find_lines(r, file, &p, why));
-    TRY(recognition_find_fields(r, &p, RECOGNITION_UNKNOWN, &first));
-    TRY(recognition_find_fields(r, &p, RECOGNITION_CONTRACT, contract));
-    *found = json_incref(first);
+    TRY(run_ocr_on_file(r, file, &p, why));
+    TRY(extract_fields_with_rereading(r, &p, RECOGNITION_UNKNOWN, &first));
+    TRY(extract_fields_with_rereading(r, &p, RECOGNITION_CONTRACT, as_contract));
+    *as_detected_type = json_incref(first);
     return GZ_OK;
 }
 
-enum gz_err recognition_page_as_jpeg(struct bytes file, unsigned page, unsigned turn,
-                                     struct buf *jpeg)
+enum gz_err recognition_render_page_jpeg(struct bytes file, unsigned page, unsigned rotation,
+                                         struct buf *jpeg)
 {
     struct image_header                h;
     DEFER(picture_fini) struct picture p = {0};
-    if (page == 0 || page > IMAGE_PAGES_MAX || turn % 90 != 0) return GZ_MISSING;
+    if (page == 0 || page > IMAGE_PAGES_MAX || rotation % 90 != 0) return GZ_MISSING;
     TRY(image_header_read(file, &h));
     TRY(render_scanned_page(file, &h, page - 1, &p));
-    TRY(picture_rotate(&p, turn / 90));
+    TRY(picture_rotate(&p, rotation / 90));
     return picture_encode_jpeg(&p, jpeg);
 }

@@ -17,39 +17,41 @@
     X(RECOGNITION_DELIVERY, "delivery", "送达回执")                                                \
     X(RECOGNITION_RECEIPT, "receipt", "银行回单")
 
-enum recognition_kind {
+enum ocr_document_type {
 #define RECOGNITION_KIND_ENUM(name, word, label) name,
     RECOGNITION_KINDS(RECOGNITION_KIND_ENUM)
 #undef RECOGNITION_KIND_ENUM
         RECOGNITION_KINDS_N
 };
-const char *recognition_kind_identifier(enum recognition_kind kind); /* Such as "id_front". */
-const char *recognition_kind_label(enum recognition_kind kind);      /* Such as 身份证正面. */
+/* Returns the document type's identifier, such as "id_front". */
+const char            *ocr_document_type_identifier(enum ocr_document_type kind);
+/* Returns the document type's Chinese name. */
+const char            *ocr_document_type_chinese_name(enum ocr_document_type kind);
 /* Looks up a document type by identifier or label. Returns RECOGNITION_KINDS_N if unknown. */
-enum recognition_kind recognition_kind_from_name(struct bytes name);
+enum ocr_document_type ocr_document_type_from_name(struct bytes name);
 
 /* Limits of OCR. The limits on the number and size of pages are in image_header.h. */
 enum {
-    RECOGNITION_FILE_MAX = 64 * 1024 * 1024, /* In bytes. */
+    RECOGNITION_FILE_MAX = 64 * 1024 * 1024, /* The size limit of a file, in bytes. */
     RECOGNITION_SURE_PERCENT = 90,           /* A field with lower confidence needs human review. */
 };
 #define RECOGNITION_TOO_LARGE "文件过大：不超过 64 MB。请用较低的分辨率重新扫描"
 /* The review message for a field whose only problem is low confidence. */
 #define RECOGNITION_UNCLEAR "图片模糊，请核对"
 
-struct recognition;
+struct recognition_engine;
 /* Opens the engine. `folder` holds the library and models (tools/install-recognition.sh). If it is
  * "", they are sought beside the executable, then under ../share/guzheng. `threads` (at least 1) is
  * the number of pages read in parallel. Returns GZ_MISSING if files are absent, and GZ_IO or
  * GZ_MISMATCH if they do not work. *why receives a message for the user. */
-enum gz_err recognition_open(const char *folder, unsigned threads, struct recognition **out,
+enum gz_err recognition_open(const char *folder, unsigned threads, struct recognition_engine **out,
                              struct buf *why);
 /* Checks that the OCR files exist. On GZ_MISSING, *why names the missing file and the remedy. */
 enum gz_err recognition_check_installed(const char *folder, struct buf *why);
-void        recognition_close(struct recognition **r); /* Use with DEFER. No read may be running. */
+void recognition_close(struct recognition_engine **r); /* Use with DEFER. No read may be running. */
 /* Replaces the default rules (data/recognition/papers.yaml) with the bank's own. No read may be
  * running. On GZ_MALFORMED, *why lists each error with its line number. */
-enum gz_err recognition_set_rules(struct recognition *r, struct bytes yaml, struct buf *why);
+enum gz_err recognition_set_rules(struct recognition_engine *r, struct bytes yaml, struct buf *why);
 
 /* Reads a JPEG, PNG, TIFF, BMP or PDF file. Several threads may share one engine. If `kind` is
  * RECOGNITION_UNKNOWN, it is detected. Returns GZ_MALFORMED for another format or a damaged file,
@@ -74,23 +76,25 @@ enum gz_err recognition_set_rules(struct recognition *r, struct bytes yaml, stru
  * remarks: annotations on a photocopy, such as 仅用于…, which belong to no field.
  * turn: the clockwise rotation in degrees that made the page upright. Sizes and boxes are in pixels
  * of the upright page (150 dpi for a PDF). */
-enum gz_err recognition_read(struct recognition *r, struct bytes file, enum recognition_kind kind,
-                             json_t **out, struct buf *why);
-/* A field is flagged (has a "check") exactly when its confidence is below RECOGNITION_SURE_PERCENT.
- * If the two disagree, as in results of older versions, the flag decides and the percentage is
- * adjusted. */
+enum gz_err recognition_extract_file_fields(struct recognition_engine *r, struct bytes file,
+                                            enum ocr_document_type kind, json_t **out,
+                                            struct buf *why);
+/* Returns true if the OCR field needs no human review, that is, its JSON member "check" (the reason
+ * for review) is empty. If an older result's confidence contradicts that (see
+ * RECOGNITION_SURE_PERCENT), "check" decides and the confidence is adjusted. */
 bool        recognition_field_is_confident(const json_t *field);
 unsigned    recognition_field_confidence(const json_t *field);
 /* Clears a field's review flag once a person or a bank record has confirmed the value. */
 void        recognition_field_mark_confirmed(json_t *field);
-/* Reads the file once and returns two results. *found is the result for the detected kind.
- * *contract is the result if it is treated as a loan contract, which also finds a guarantee
- * contract's clauses. */
-enum gz_err recognition_read_contract(struct recognition *r, struct bytes file, json_t **found,
-                                      json_t **contract, struct buf *why);
-/* Returns the engine's models (page_read.h), for callers that need lines instead of fields. */
-const struct page_reader *recognition_reader(const struct recognition *r);
-/* Renders one page (from 1) as an upright JPEG, to which the result's boxes refer. `turn` is the
- * page's "turn" from recognition_read. */
-enum gz_err               recognition_page_as_jpeg(struct bytes file, unsigned page, unsigned turn,
-                                                   struct buf *jpeg);
+/* Runs OCR on the file once and extracts its fields twice: for the detected document type, and as a
+ * loan contract. The second result also finds the clauses of a guarantee contract. */
+enum gz_err recognition_extract_also_as_contract(struct recognition_engine *r, struct bytes file,
+                                                 json_t **as_detected_type, json_t **as_contract,
+                                                 struct buf *why);
+/* Returns the engine's OCR models, for callers that need a page's text lines instead of extracted
+ * fields. */
+const struct ocr_models *recognition_get_ocr_models(const struct recognition_engine *r);
+/* Renders one page (from 1) as an upright JPEG, to which the OCR result's boxes refer. `rotation`
+ * is the page's "turn" in the result of recognition_extract_file_fields. */
+enum gz_err recognition_render_page_jpeg(struct bytes file, unsigned page, unsigned rotation,
+                                         struct buf *jpeg);

@@ -6,7 +6,9 @@
 #include "base/refusal.h"
 
 enum {
-    LONG_SIDE_MAX = 1280, /* The model input's size in pixels. At 960, watermarks hide some text. */
+    /* The longest side of the detection model's input image, in pixels. With only 960, the model
+     * misses some text under watermarks. */
+    LONG_SIDE_MAX = 1280,
     LONG_SIDE_MIN = 736,
     STEP = 32, /* The detection model needs an image whose sides are multiples of this. */
 };
@@ -24,18 +26,17 @@ void text_boxes_fini(struct text_boxes *b)
     *b = (struct text_boxes){0};
 }
 
-/* --- connected regions of text pixels --------------------------------------------------------- */
+/* --- Finding connected regions of text pixels ------------------------------------------------- */
 
 struct point {
     float x, y;
 };
-/* Working memory for flood-filling the connected regions (patches) that the detection model marks
- * as text. */
+/* Working memory for flood-filling the connected regions that the detection model marks as text. */
 struct flood_fill_state {
-    const float  *likely;
+    const float  *probabilities;
     int           width, height;
-    uint8_t      *is_on; /* Set for text pixels that have not been visited yet. */
-    int          *stack; /* Pixels waiting to be visited. */
+    uint8_t      *is_unvisited_text; /* Set for text pixels that have not been visited yet. */
+    int          *stack;             /* Pixels waiting to be visited. */
     /* The leftmost and rightmost pixel of the current text region in each row. */
     int          *left, *right;
     struct point *hull, *edge;
@@ -43,7 +44,7 @@ struct flood_fill_state {
 
 static void flood_fill_fini(struct flood_fill_state *s)
 {
-    free(s->is_on);
+    free(s->is_unvisited_text);
     free(s->stack);
     free(s->left);
     free(s->right);
@@ -51,37 +52,38 @@ static void flood_fill_fini(struct flood_fill_state *s)
     free(s->edge);
 }
 
-/* Marks as text each pixel whose probability in `likely` exceeds the threshold. The marks are
- * dilated by one pixel to the right and down, so that a one-pixel gap does not split a line. */
-static enum gz_err flood_fill_init(struct flood_fill_state *s, const float *likely, int width,
-                                   int height)
+/* Marks as text each pixel whose probability in `probabilities` exceeds the threshold. The marks
+ * are dilated by one pixel to the right and down, so that a one-pixel gap does not split a line. */
+static enum gz_err flood_fill_init(struct flood_fill_state *s, const float *probabilities,
+                                   int width, int height)
 {
     const size_t n = (size_t)width * (size_t)height, rows = (size_t)height;
-    *s = (struct flood_fill_state){.likely = likely, .width = width, .height = height};
-    s->is_on = calloc(n, 1);
+    *s =
+        (struct flood_fill_state){.probabilities = probabilities, .width = width, .height = height};
+    s->is_unvisited_text = calloc(n, 1);
     s->stack = calloc(n, sizeof *s->stack);
     s->left = calloc(rows, sizeof *s->left);
     s->right = calloc(rows, sizeof *s->right);
     s->hull = calloc(4 * rows + 4, sizeof *s->hull);
     s->edge = calloc(2 * rows + 2, sizeof *s->edge);
-    if (s->is_on == NULL || s->stack == NULL || s->left == NULL || s->right == NULL ||
+    if (s->is_unvisited_text == NULL || s->stack == NULL || s->left == NULL || s->right == NULL ||
         s->hull == NULL || s->edge == NULL)
         return GZ_MEMORY;
     for (size_t i = 0; i < n; i++) {
-        if (!(likely[i] > likely_min)) continue;
+        if (!(probabilities[i] > likely_min)) continue;
         const bool has_right = (int)(i % (size_t)width) + 1 < width;
         const bool has_below = i + (size_t)width < n;
-        s->is_on[i] = 1;
-        if (has_right) s->is_on[i + 1] = 1;
-        if (has_below) s->is_on[i + (size_t)width] = 1;
-        if (has_right && has_below) s->is_on[i + (size_t)width + 1] = 1;
+        s->is_unvisited_text[i] = 1;
+        if (has_right) s->is_unvisited_text[i + 1] = 1;
+        if (has_below) s->is_unvisited_text[i + (size_t)width] = 1;
+        if (has_right && has_below) s->is_unvisited_text[i + (size_t)width + 1] = 1;
     }
     return GZ_OK;
 }
 
-struct text_region {
+struct connected_text_region {
     int   top, bottom;
-    float mean; /* The mean probability that the region's pixels are text. */
+    float mean_probability; /* The mean probability that the region's pixels are text. */
 };
 
 static void flood_fill_push_neighbours(struct flood_fill_state *s, int pixel, size_t *n)
@@ -91,20 +93,20 @@ static void flood_fill_push_neighbours(struct flood_fill_state *s, int pixel, si
         for (int i = x - 1; i <= x + 1; i++) {
             if (i < 0 || j < 0 || i >= s->width || j >= s->height) continue;
             const int next = j * s->width + i;
-            if (!s->is_on[next]) continue;
-            s->is_on[next] = 0;
+            if (!s->is_unvisited_text[next]) continue;
+            s->is_unvisited_text[next] = 0;
             s->stack[(*n)++] = next;
         }
     }
 }
 
-static struct text_region flood_fill_text_region(struct flood_fill_state *s, int pixel)
+static struct connected_text_region flood_fill_text_region(struct flood_fill_state *s, int pixel)
 {
-    struct text_region p = {pixel / s->width, pixel / s->width, 0};
-    size_t             n = 1, likely_n = 0;
-    float              sum = 0;
+    struct connected_text_region p = {pixel / s->width, pixel / s->width, 0};
+    size_t                       n = 1, likely_n = 0;
+    float                        sum = 0;
     for (int y = 0; y < s->height; y++) s->left[y] = s->width, s->right[y] = -1;
-    s->is_on[pixel] = 0;
+    s->is_unvisited_text[pixel] = 0;
     s->stack[0] = pixel;
     while (n > 0) {
         const int at = s->stack[--n], x = at % s->width, y = at / s->width;
@@ -112,23 +114,24 @@ static struct text_region flood_fill_text_region(struct flood_fill_state *s, int
         if (x > s->right[y]) s->right[y] = x;
         if (y > p.bottom) p.bottom = y;
         if (y < p.top) p.top = y;
-        if (s->likely[at] > likely_min) sum += s->likely[at], likely_n++;
+        if (s->probabilities[at] > likely_min) sum += s->probabilities[at], likely_n++;
         flood_fill_push_neighbours(s, at, &n);
     }
-    p.mean = likely_n == 0 ? 0 : sum / (float)likely_n;
+    p.mean_probability = likely_n == 0 ? 0 : sum / (float)likely_n;
     return p;
 }
 
-/* --- the smallest rectangle round a patch ----------------------------------------------------- */
+/* --- The smallest rectangle around a text region ---------------------------------------------- */
 
 static float cross_product_of_turn(struct point a, struct point b, struct point c)
 {
     return (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
 }
 
-/* Computes the patch's convex hull in s->hull and returns its point count. Uses Andrew's monotone
- * chain over the row ends, which are already sorted by y. */
-static size_t text_region_convex_hull(struct flood_fill_state *s, const struct text_region *p)
+/* Computes the convex hull of a text region in s->hull, and returns its point count. Uses Andrew's
+ * monotone chain over the ends of the pixel rows, which are already sorted by y. */
+static size_t text_region_convex_hull(struct flood_fill_state            *s,
+                                      const struct connected_text_region *p)
 {
     size_t points = 0, n = 0;
     for (int y = p->top; y <= p->bottom; y++) {
@@ -144,7 +147,7 @@ static size_t text_region_convex_hull(struct flood_fill_state *s, const struct t
                 n--;
             s->hull[n++] = next;
         }
-        n--; /* The other half of the hull starts with this point. */
+        n--; /* Drop the last point, because the hull's other half starts with it. */
     }
     return n == 0 ? 1 : n;
 }
@@ -187,20 +190,20 @@ static struct slanted_box smallest_box_around_hull(const struct point *hull, siz
     return best;
 }
 
-/* Turns `likely`, each pixel's probability of being text, into boxes around the text lines. The
- * boxes are in the pixel coordinates of `likely`. */
-static enum gz_err boxes_from_probability_map(const float *likely, int width, int height,
+/* Turns `probabilities`, each pixel's probability of being text, into boxes around the text lines.
+ * The boxes are in the pixel coordinates of `probabilities`. */
+static enum gz_err boxes_from_probability_map(const float *probabilities, int width, int height,
                                               struct text_boxes *out)
 {
     DEFER(flood_fill_fini) struct flood_fill_state s;
     DEFER(text_boxes_fini) struct text_boxes       boxes = {0};
-    TRY(flood_fill_init(&s, likely, width, height));
+    TRY(flood_fill_init(&s, probabilities, width, height));
     boxes.list = calloc(TEXT_BOXES_MAX, sizeof *boxes.list);
     if (boxes.list == NULL) return GZ_MEMORY;
     for (int i = 0; i < width * height && boxes.n < TEXT_BOXES_MAX; i++) {
-        if (!s.is_on[i]) continue;
-        const struct text_region p = flood_fill_text_region(&s, i);
-        if (p.mean < likely_mean) continue;
+        if (!s.is_unvisited_text[i]) continue;
+        const struct connected_text_region p = flood_fill_text_region(&s, i);
+        if (p.mean_probability < likely_mean) continue;
         struct slanted_box box = smallest_box_around_hull(s.hull, text_region_convex_hull(&s, &p));
         if (fminf(box.width, box.height) < core_min) continue;
         const float more = grow * box.width * box.height / (box.width + box.height);
@@ -213,7 +216,7 @@ static enum gz_err boxes_from_probability_map(const float *likely, int width, in
     return GZ_OK;
 }
 
-/* --- pieces of one line ----------------------------------------------------------------------- */
+/* --- Merging boxes that are pieces of one text line ------------------------------------------- */
 
 /* Returns true if two boxes are overlapping pieces of one line. A noisy background can split a line
  * inside a character, which would then be read twice. A short piece may have any slant, but long
@@ -255,10 +258,10 @@ static void merge_boxes_of_same_line(struct text_boxes *t)
     }
 }
 
-/* --- the model -------------------------------------------------------------------------------- */
+/* --- Loading and running the detection model -------------------------------------------------- */
 
-enum gz_err text_detection_open_model(struct onnx *o, const char *path, struct onnx_model **out,
-                                      struct buf *why)
+enum gz_err text_detection_open_model(struct onnx_runtime *o, const char *path,
+                                      struct onnx_model **out, struct buf *why)
 {
     enum { SIDE = 2 * STEP };
     float                                      blank[3 * SIDE * SIDE] = {0};
@@ -274,7 +277,7 @@ enum gz_err text_detection_open_model(struct onnx *o, const char *path, struct o
     return GZ_OK;
 }
 
-static int side_of(int side, float scale)
+static int scaled_side_for_model(int side, float scale)
 {
     const int steps = (int)lroundf((float)side * scale / STEP);
     return STEP * (steps < 1 ? 1 : steps);
@@ -283,13 +286,14 @@ static int side_of(int side, float scale)
 enum gz_err detect_text_boxes(const struct onnx_model *m, const struct picture *p,
                               struct text_boxes *out)
 {
-    const int                  side = p->width > p->height ? p->width : p->height;
-    const int                  wanted = side > LONG_SIDE_MAX   ? LONG_SIDE_MAX
-                                        : side < LONG_SIDE_MIN ? LONG_SIDE_MIN
-                                                               : side;
-    const float                scale = (float)wanted / (float)side;
-    const int                  width = side_of(p->width, scale), height = side_of(p->height, scale);
-    DEFER(buf_fini) struct buf planes = {0};
+    const int   side = p->width > p->height ? p->width : p->height;
+    const int   wanted = side > LONG_SIDE_MAX   ? LONG_SIDE_MAX
+                         : side < LONG_SIDE_MIN ? LONG_SIDE_MIN
+                                                : side;
+    const float scale = (float)wanted / (float)side;
+    const int   width = scaled_side_for_model(p->width, scale),
+              height = scaled_side_for_model(p->height, scale);
+    DEFER(buf_fini) struct buf       planes = {0};
     DEFER(tensor_fini) struct tensor map = {0};
     TRY(buf_reserve(&planes, 3 * (size_t)width * (size_t)height * sizeof(float)));
     TRY(picture_to_model_input(p, width, height, (float *)(void *)planes.p));

@@ -1,10 +1,11 @@
 /* Describes how a PDF was changed after each of its signatures, in Chinese text for a judge. */
 #pragma once
-#include "document/signature/pdf_changes.h"
+#include "document/signature/pdf_changes_after_signing.h"
 
-/* The changes after one signature. Compared with memcmp, so it must have no padding. */
+/* How a PDF was changed after one of its signatures. Values are compared with memcmp, so the struct
+ * must have no padding. */
 struct pdf_afterwards {
-    /* The file was saved again, and the changes cannot be determined. */
+    /* Nonzero if the PDF was saved again after signing and the changes cannot be determined. */
     uint32_t           is_unknown;
     uint32_t           is_forbidden;
     struct pdf_changes changes;

@@ -1,6 +1,6 @@
 /* PDF colours, and their effect on black text on a white page. Pure. */
 #pragma once
-#include "document/signature/pdf_value.h"
+#include "document/signature/pdf_value_parser.h"
 
 enum { PDF_COLOUR_FULL = 1000 };
 

@@ -1,15 +1,15 @@
 #include "document/signature/pdf_markup_annotation.h"
 
-#include "document/signature/pdf_appearance.h"
+#include "document/signature/pdf_appearance_classifier.h"
 #include "document/signature/pdf_colour.h"
 
 /* The size range of a note icon, in thousandths of a point. Real viewers use 17 to 24 points. */
 enum { ICON_MIN = 16000, ICON_MAX = 36000 };
-/* The widest harmless line, in thousandths of a point, and the brightness above which a line looks
- * white. */
+/* LINE_MAX is the widest annotation line that cannot hide text, in thousandths of a point. PAPER is
+ * the brightness above which a line looks white. */
 enum { LINE_MAX = 3000, PAPER = PDF_COLOUR_FULL * 9 / 10 };
 
-static bool is_one_of(const struct pdf_value *name, const char *const *names)
+static bool is_name_in_list(const struct pdf_value *name, const char *const *names)
 {
     while (*names != NULL && !pdf_name_is(name, *names)) names++;
     return *names != NULL;
@@ -25,7 +25,7 @@ static enum gz_err read_number_array(struct pdf_revision *r, struct bytes annota
     *n = 0;
     TRY(pdf_revision_dict_get(r, annotation, key, &list));
     if (list.value.type != PDF_ARRAY) return GZ_OK;
-    while (*n < 4 && (e = pdf_value_next(list.value.text, &at, &out[*n])) == GZ_OK) ++*n;
+    while (*n < 4 && (e = pdf_parse_next_value(list.value.text, &at, &out[*n])) == GZ_OK) ++*n;
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
@@ -45,7 +45,8 @@ static enum gz_err is_note_icon_sized(struct pdf_revision *r, struct bytes annot
 }
 
 /* Reads the annotation's line width, in thousandths of a point. */
-static enum gz_err read_width(struct pdf_revision *r, struct bytes annotation, int64_t *out)
+static enum gz_err read_annotation_line_width(struct pdf_revision *r, struct bytes annotation,
+                                              int64_t *out)
 {
     struct pdf_value  border[4];
     struct pdf_object style, width;
@@ -63,15 +64,15 @@ static enum gz_err read_width(struct pdf_revision *r, struct bytes annotation, i
 /* Sets *out if an annotation without an appearance stream could hide text. Viewers draw it in its
  * own colour: a highlight in Multiply mode, and other types as lines, which hide text if they are
  * wide or white. */
-static enum gz_err default_drawing_hides_text(struct pdf_revision *r, struct bytes annotation,
-                                              bool is_highlight, bool *out)
+static enum gz_err default_appearance_may_hide_text(struct pdf_revision *r, struct bytes annotation,
+                                                    bool is_highlight, bool *out)
 {
     struct pdf_value  numbers[4];
     struct pdf_object opacity;
     struct pdf_colour colour;
     unsigned          n;
     int64_t           width, part = PDF_COLOUR_FULL;
-    TRY(read_width(r, annotation, &width));
+    TRY(read_annotation_line_width(r, annotation, &width));
     TRY(pdf_revision_dict_get(r, annotation, "CA", &opacity));
     (void)pdf_number_in_thousandths(&opacity.value, &part);
     TRY(read_number_array(r, annotation, "C", numbers, &n));
@@ -84,18 +85,18 @@ static enum gz_err default_drawing_hides_text(struct pdf_revision *r, struct byt
 
 enum gz_err pdf_annotation_may_hide_text(struct pdf_revision *r, struct bytes annotation, bool *out)
 {
-    static const char *const icons[] = {"Text", "FileAttachment", "Popup", NULL};
-    static const char *const marks[] = {"Link",      "Highlight", "Underline", "Squiggly",
-                                        "StrikeOut", "Caret",     NULL};
-    struct pdf_object        subtype;
-    enum pdf_ink_severity    ink;
+    static const char *const     icons[] = {"Text", "FileAttachment", "Popup", NULL};
+    static const char *const     marks[] = {"Link",      "Highlight", "Underline", "Squiggly",
+                                            "StrikeOut", "Caret",     NULL};
+    struct pdf_object            subtype;
+    enum pdf_appearance_severity ink;
     TRY(pdf_revision_dict_get(r, annotation, "Subtype", &subtype));
     TRY(pdf_appearance_classify(r, annotation, &ink));
-    const bool can_be_icon = is_one_of(&subtype.value, icons);
-    *out = ink > PDF_INK_TINT || (!can_be_icon && !is_one_of(&subtype.value, marks));
+    const bool can_be_icon = is_name_in_list(&subtype.value, icons);
+    *out = ink > PDF_INK_TINT || (!can_be_icon && !is_name_in_list(&subtype.value, marks));
     if (ink == PDF_INK_NONE && !*out && !can_be_icon)
-        return default_drawing_hides_text(r, annotation, pdf_name_is(&subtype.value, "Highlight"),
-                                          out);
+        return default_appearance_may_hide_text(r, annotation,
+                                                pdf_name_is(&subtype.value, "Highlight"), out);
     if (ink != PDF_INK_DRAWING || !can_be_icon) return GZ_OK;
     TRY(is_note_icon_sized(r, annotation, out));
     *out = !*out;

@@ -26,15 +26,15 @@ static enum gz_err add_page(struct pdf_page_list *l, const struct pdf_page *page
 }
 
 /* Adds a page, or all pages under a tree node. A node's own attributes override inherited ones. */
-static enum gz_err read_node(struct pdf_revision *r, struct pdf_page node, unsigned depth,
-                             struct pdf_page_list *out)
+static enum gz_err collect_pages_of_tree_node(struct pdf_revision *r, struct pdf_page node,
+                                              unsigned depth, struct pdf_page_list *out)
 {
     struct pdf_object o, kids;
     struct pdf_value  kid;
     size_t            at = 0;
     enum gz_err       e;
     if (depth > PDF_PAGE_DEPTH_MAX) return GZ_LIMIT;
-    TRY(pdf_revision_object(r, node.number, &o));
+    TRY(pdf_revision_read_object(r, node.object_number, &o));
     if (o.value.type != PDF_DICTIONARY) return GZ_MALFORMED;
     for (size_t i = 0; i < PDF_INHERITED; i++) {
         struct pdf_value own;
@@ -43,10 +43,10 @@ static enum gz_err read_node(struct pdf_revision *r, struct pdf_page node, unsig
     }
     TRY(pdf_revision_dict_get(r, o.value.text, "Kids", &kids));
     if (kids.value.type != PDF_ARRAY) return add_page(out, &node);
-    while ((e = pdf_value_next(kids.value.text, &at, &kid)) == GZ_OK) {
+    while ((e = pdf_parse_next_value(kids.value.text, &at, &kid)) == GZ_OK) {
         if (kid.type != PDF_REFERENCE) return GZ_MALFORMED;
-        node.number = kid.number;
-        TRY(read_node(r, node, depth + 1, out));
+        node.object_number = kid.number;
+        TRY(collect_pages_of_tree_node(r, node, depth + 1, out));
     }
     return e == GZ_MISSING ? GZ_OK : e;
 }
@@ -57,5 +57,5 @@ enum gz_err pdf_page_list_read(struct pdf_revision *r, struct bytes catalog,
     struct pdf_value root;
     TRY(pdf_dict_get(catalog, "Pages", &root));
     if (root.type != PDF_REFERENCE) return GZ_MALFORMED;
-    return read_node(r, (struct pdf_page){.number = root.number}, 0, out);
+    return collect_pages_of_tree_node(r, (struct pdf_page){.object_number = root.number}, 0, out);
 }

@@ -4,22 +4,22 @@
 #include "base/time.h"
 #include "document/signature/signature_roots.h"
 
-/* The allowed side of a seal's field, in points. Official seals measure 38 to 45 mm, and a larger
- * field could cover the page with other text. */
+/* The allowed width and height of a seal's signature field, in points. Official seals measure 38 to
+ * 45 mm, and a larger field could cover the page with other text. */
 enum { PDF_SEAL_SIDE_MIN = 56, PDF_SEAL_SIDE_MAX = 170 };
 
 struct pdf_seal_question {
     /* The PDF as sent to the signing service, without signatures or annotations. */
     struct bytes                  paper;
     struct bytes                  answer; /* The signing service's response, which is untrusted. */
-    /* The name that the certificate's common name must contain, with no adjacent Chinese
-     * character. */
+    /* The seal owner's name. The certificate's common name must contain it, with no Chinese
+     * character directly before or after it. */
     struct bytes                  owner;
     const struct signature_roots *roots;
     struct time                   now;
 };
-/* Checks that the signing service's response starts with the sent PDF, and adds only one trusted
- * signature over the whole file and one field of a seal's size. Validation data may follow the
- * signature. The field's image is not examined. On GZ_MISMATCH, *why is a static Chinese message.
- * May also return GZ_MEMORY. */
+/* Checks the sealed PDF that the signing service returned. It must start with the PDF that was
+ * sent, and add only one trusted signature over the whole file and one seal-sized field, whose
+ * image is not examined. Validation data may follow. On GZ_MISMATCH, *why is a static Chinese
+ * message. May also return GZ_MEMORY. */
 enum gz_err pdf_seal_check(const struct pdf_seal_question *q, const char **why);

@@ -11,7 +11,8 @@ void pdf_signature_list_fini(struct pdf_signature_list *l)
 static enum gz_err add_signature_location(struct pdf_signature_list        *l,
                                           const struct pdf_signature_place *place)
 {
-    /* The capacity is always a power of two, so the list is full whenever its length is one. */
+    /* The capacity doubles each time, so the list is full when its length is 0 or a power of
+     * two. */
     if ((l->n & (l->n - 1)) == 0) {
         const size_t                cap = l->n == 0 ? 1 : 2 * (size_t)l->n;
         struct pdf_signature_place *list = realloc(l->list, cap * sizeof *list);
@@ -24,11 +25,11 @@ static enum gz_err add_signature_location(struct pdf_signature_list        *l,
 
 /* Sets *out to whether file offset `at` lies in a stream's data, or to false if the object there
  * cannot be read. */
-static enum gz_err is_in_stream(struct pdf_revision *r, size_t at, bool *out)
+static enum gz_err is_offset_in_stream_data(struct pdf_revision *r, size_t at, bool *out)
 {
     struct pdf_object o;
     *out = false;
-    const enum gz_err e = pdf_revision_object_at(r, at, &o);
+    const enum gz_err e = pdf_revision_read_object_at_offset(r, at, &o);
     if (e != GZ_OK || !o.is_stream) return e == GZ_MEMORY ? e : GZ_OK;
     const size_t from = (size_t)(o.data.p - r->bytes.p);
     *out = from <= at && at - from < o.data.n;
@@ -70,7 +71,7 @@ enum gz_err pdf_signature_list_find(const struct pdf_signature_list *l, struct p
     return GZ_OK;
 }
 
-static void count_within_hashing_limit(struct pdf_signature_list *l)
+static void count_signatures_within_hash_limit(struct pdf_signature_list *l)
 {
     uint64_t covered = 0;
     for (l->checked = 0; l->checked < l->n; l->checked++) {
@@ -91,12 +92,12 @@ enum gz_err pdf_signature_list_read(struct pdf_file *f, struct pdf_signature_lis
     while ((e = pdf_signature_next(&search, &place)) == GZ_OK && out->n < PDF_SIGNATURES_MAX) {
         if (!is_open) TRY(open_newest_revision(f, &r));
         is_open = true;
-        TRY(is_in_stream(&r, place.at, &is_attached));
+        TRY(is_offset_in_stream_data(&r, place.at, &is_attached));
         if (is_attached) continue;
         TRY(add_signature_location(out, &place));
         if (place.end > out->covered) out->covered = place.end;
     }
     out->is_cut = e != GZ_MISSING;
-    count_within_hashing_limit(out);
+    count_signatures_within_hash_limit(out);
     return GZ_OK;
 }

@@ -1,6 +1,6 @@
 /* Lists all electronic signatures and document timestamps of a PDF, in file order. */
 #pragma once
-#include "document/signature/pdf_revision.h"
+#include "document/signature/pdf_revision_reader.h"
 #include "document/signature/pdf_signature_find.h"
 
 enum { PDF_SIGNATURES_MAX = 1000 };
@@ -16,9 +16,10 @@ struct pdf_signature_list {
     unsigned                    checked;
     /* A limit ended the search, so the file may have more signatures. */
     bool                        is_cut;
-    size_t                      covered; /* The highest end offset that any signature covers. */
+    /* The file offset up to which the PDF is covered by at least one signature. */
+    size_t                      covered;
 };
-void pdf_signature_list_fini(struct pdf_signature_list *l); /* Use with DEFER. */
+void pdf_signature_list_fini(struct pdf_signature_list *l); /* Frees the list. Use with DEFER. */
 
 /* Finds the listed signature that `value` is or refers to, or sets *out to NULL. Matches by file
  * offset instead of parsing, because many widgets may refer to one large signature. May return

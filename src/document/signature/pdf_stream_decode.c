@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <zlib.h>
 
-#include "document/signature/pdf_value.h"
+#include "document/signature/pdf_value_parser.h"
 
 enum { STEP = 64 * 1024, PNG_FIRST = 10, ROW_MAX = 1024 };
 
@@ -62,9 +62,9 @@ static enum gz_err get_entry_unwrapping_array(struct bytes dictionary, const cha
     TRY(pdf_dict_get(dictionary, key, out));
     if (out->type != PDF_ARRAY) return GZ_OK;
     const struct bytes list = out->text;
-    const enum gz_err  e = pdf_value_next(list, &at, out);
+    const enum gz_err  e = pdf_parse_next_value(list, &at, out);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    return pdf_value_next(list, &at, &more) == GZ_MISSING ? GZ_OK : GZ_MALFORMED;
+    return pdf_parse_next_value(list, &at, &more) == GZ_MISSING ? GZ_OK : GZ_MALFORMED;
 }
 
 /* Reads the row width of the PNG predictor, or 0 if there is no predictor. */
@@ -78,9 +78,9 @@ static enum gz_err read_predictor_columns(struct bytes dictionary, uint32_t *out
         return parameters.type == PDF_NOTHING ? GZ_OK : GZ_MALFORMED;
     TRY(pdf_dict_get(parameters.text, "Predictor", &predictor));
     TRY(pdf_dict_get(parameters.text, "Columns", &columns));
-    if (!pdf_value_number(&predictor, &kind) || kind < 2) return GZ_OK;
+    if (!pdf_value_to_u32(&predictor, &kind) || kind < 2) return GZ_OK;
     *out = 1;
-    if (columns.type != PDF_NOTHING && !pdf_value_number(&columns, out)) return GZ_MALFORMED;
+    if (columns.type != PDF_NOTHING && !pdf_value_to_u32(&columns, out)) return GZ_MALFORMED;
     return kind >= PNG_FIRST && *out > 0 && *out <= ROW_MAX ? GZ_OK : GZ_MALFORMED;
 }
 

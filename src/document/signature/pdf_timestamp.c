@@ -2,14 +2,15 @@
 
 #include <string.h>
 
-static bool is_timestamp(const struct pdf_signature_place *place)
+static bool is_document_timestamp(const struct pdf_signature_place *place)
 {
     return place->defect == NULL && strcmp(place->filter, "ETSI.RFC3161") == 0;
 }
 
-static enum gz_err check_one(struct bytes pdf, const struct pdf_signature_place *place,
-                             const struct signature_roots *roots, struct time now,
-                             struct timestamp *out)
+static enum gz_err verify_document_timestamp(struct bytes                      pdf,
+                                             const struct pdf_signature_place *place,
+                                             const struct signature_roots *roots, struct time now,
+                                             struct timestamp *out)
 {
     DEFER(buf_fini) struct buf token = {0};
     *out = (struct timestamp){.state = TIMESTAMP_BROKEN};
@@ -29,9 +30,9 @@ enum gz_err pdf_timestamps_check(struct bytes pdf, struct pdf_signature_list *al
     *out = (struct pdf_timestamps){0};
     for (unsigned i = 0; i < all->checked; i++) {
         const struct pdf_signature_place place = all->list[i];
-        if (!is_timestamp(&place)) all->list[others++] = place;
-        if (!is_timestamp(&place)) continue;
-        TRY(check_one(pdf, &place, roots, now, &one));
+        if (!is_document_timestamp(&place)) all->list[others++] = place;
+        if (!is_document_timestamp(&place)) continue;
+        TRY(verify_document_timestamp(pdf, &place, roots, now, &one));
         out->n++;
         if (one.state == TIMESTAMP_OF_ANOTHER) out->altered++;
         if (one.state != TIMESTAMP_VALID) continue;

@@ -16,21 +16,24 @@
 enum { CERTIFICATES_WHOLE = 1 };
 
 /* Signed data, with its signer's certificate and the signature. */
-struct signed_part {
+struct signed_data_with_signer {
     struct bytes body, certificate, signature; /* `body` includes its DER header. */
 };
-struct seal {
-    /* The seal's holder signs the document, and the seal's maker signs the seal itself
-     * (`picture`). */
-    struct signed_part document, picture;
-    struct bytes       old_maker;    /* GM/T 0031 only: the maker's certificate and algorithm. */
-    struct bytes       certificates; /* The certificates that may use the seal. */
-    bool               has_digests;  /* The authorised certificates are listed as digests. */
-    struct bytes       begin, end, time; /* The seal's validity and the signing time, in ASN.1. */
-    struct bytes       digest, token;
+struct parsed_seal_signature {
+    /* The two signatures: the seal's holder signs the document, and the seal's maker signs the
+     * seal. */
+    struct signed_data_with_signer document, seal_data;
+    /* The certificate and signature algorithm of the seal's issuer (maker). Set only for seals of
+     * the standard GM/T 0031. */
+    struct bytes                   gmt0031_maker;
+    struct bytes                   certificates; /* The certificates that may use the seal. */
+    bool         has_digests; /* The authorised certificates are listed as digests. */
+    struct bytes valid_from, valid_until,
+        signing_time; /* The seal's validity and the signing time, in ASN.1. */
+    struct bytes digest, timestamp_token;
 };
 
-/* --- parsing ---------------------------------------------------------------------------------- */
+/* --- Parsing an electronic seal signature from DER -------------------------------------------- */
 
 /* Reads the next DER element, which must have the universal `tag`, including its header. */
 static bool take_der_with_header(struct bytes *rest, int tag, struct bytes *whole)
@@ -60,7 +63,7 @@ static bool take_der_time(struct bytes *rest, struct bytes *out)
 }
 
 /* Reads a signer's certificate, algorithm and signature. */
-static bool take_certificate_and_signature(struct bytes *rest, struct signed_part *out)
+static bool take_certificate_and_signature(struct bytes *rest, struct signed_data_with_signer *out)
 {
     struct bytes algorithm;
     return der_take_universal(rest, V_ASN1_OCTET_STRING, &out->certificate) &&
@@ -69,7 +72,7 @@ static bool take_certificate_and_signature(struct bytes *rest, struct signed_par
 }
 
 /* Reads the seal's properties: who may use it, and its validity period. */
-static bool read_seal_properties(struct bytes property, struct seal *out)
+static bool read_seal_properties(struct bytes property, struct parsed_seal_signature *out)
 {
     struct bytes type, name, list_type = {0}, created;
     if (!der_take_universal(&property, V_ASN1_INTEGER, &type) ||
@@ -78,17 +81,17 @@ static bool read_seal_properties(struct bytes property, struct seal *out)
     if (der_take_universal(&property, V_ASN1_INTEGER, &list_type))
         out->has_digests = list_type.n != 1 || list_type.p[0] != CERTIFICATES_WHOLE;
     return der_take_universal(&property, V_ASN1_SEQUENCE, &out->certificates) &&
-           take_der_time(&property, &created) && take_der_time(&property, &out->begin) &&
-           take_der_time(&property, &out->end);
+           take_der_time(&property, &created) && take_der_time(&property, &out->valid_from) &&
+           take_der_time(&property, &out->valid_until);
 }
 
-/* Reads the seal itself, which its maker signed. GM/T 0031 wraps the maker's certificate and
- * signature in an extra sequence. */
-static bool read_maker_signed_seal(struct bytes seal, struct seal *out)
+/* Parses the electronic seal itself, which its issuer (the "maker") signed. The older standard GM/T
+ * 0031 wraps the issuer's certificate and signature in an extra DER sequence. */
+static bool parse_seal_and_maker_signature(struct bytes seal, struct parsed_seal_signature *out)
 {
     struct bytes info, header, id, property, signer, skipped;
-    if (!take_der_with_header(&seal, V_ASN1_SEQUENCE, &out->picture.body)) return false;
-    struct bytes body = out->picture.body;
+    if (!take_der_with_header(&seal, V_ASN1_SEQUENCE, &out->seal_data.body)) return false;
+    struct bytes body = out->seal_data.body;
     if (!der_take_universal(&body, V_ASN1_SEQUENCE, &info) ||
         !der_take_universal(&info, V_ASN1_SEQUENCE, &header) ||
         !der_take_universal(&info, V_ASN1_IA5STRING, &id) ||
@@ -96,63 +99,68 @@ static bool read_maker_signed_seal(struct bytes seal, struct seal *out)
         !read_seal_properties(property, out))
         return false;
     if (!der_take_universal(&seal, V_ASN1_SEQUENCE, &signer))
-        return take_certificate_and_signature(&seal, &out->picture);
+        return take_certificate_and_signature(&seal, &out->seal_data);
     struct bytes rest = signer;
     if (!der_take_universal(&rest, V_ASN1_OCTET_STRING, &skipped) ||
         !der_take_universal(&rest, V_ASN1_OBJECT, &skipped))
         return false;
-    out->old_maker = bytes_slice(signer, 0, signer.n - rest.n);
-    return take_certificate_and_signature(&signer, &out->picture);
+    out->gmt0031_maker = bytes_slice(signer, 0, signer.n - rest.n);
+    return take_certificate_and_signature(&signer, &out->seal_data);
 }
 
 /* Rebuilds the data that the seal's maker signed under the older standard GM/T 0031, which the seal
  * does not store in one piece. That data is a DER sequence of the seal's information, the maker's
- * certificate and the algorithm. `room` holds the result. */
-static enum gz_err rebuild_gmt0031_signed_data(struct seal *seal, struct buf *room)
+ * certificate and the algorithm. `storage` holds the result. */
+static enum gz_err rebuild_gmt0031_signed_data(struct parsed_seal_signature *seal,
+                                               struct buf                   *storage)
 {
     DEFER(buf_fini) struct buf parts = {0};
-    TRY(buf_add(&parts, seal->picture.body));
-    TRY(buf_add(&parts, seal->old_maker));
-    TRY(der_add(V_ASN1_SEQUENCE, V_ASN1_UNIVERSAL, buf_bytes(&parts), room));
-    seal->picture.body = buf_bytes(room);
+    TRY(buf_add(&parts, seal->seal_data.body));
+    TRY(buf_add(&parts, seal->gmt0031_maker));
+    TRY(der_add(V_ASN1_SEQUENCE, V_ASN1_UNIVERSAL, buf_bytes(&parts), storage));
+    seal->seal_data.body = buf_bytes(storage);
     return GZ_OK;
 }
 
-/* Reads the signed fields that seal signatures have under both GB/T 38540 and GM/T 0031. *rest
+/* Reads the signed fields that the seal standards GB/T 38540 and GM/T 0031 have in common. *rest
  * receives the remaining signed fields. */
-static bool read_common_signed_fields(struct bytes *all, struct bytes *rest, struct seal *out)
+static bool read_common_signed_fields(struct bytes *all, struct bytes *rest,
+                                      struct parsed_seal_signature *out)
 {
     struct bytes version, seal, about;
     if (!take_der_with_header(all, V_ASN1_SEQUENCE, &out->document.body)) return false;
     struct bytes body = out->document.body;
     if (!der_take_universal(&body, V_ASN1_SEQUENCE, rest) ||
         !der_take_universal(rest, V_ASN1_INTEGER, &version) ||
-        !der_take_universal(rest, V_ASN1_SEQUENCE, &seal) || !read_maker_signed_seal(seal, out))
+        !der_take_universal(rest, V_ASN1_SEQUENCE, &seal) ||
+        !parse_seal_and_maker_signature(seal, out))
         return false;
-    if (!take_der_time(rest, &out->time) && !take_der_bit_string(rest, &out->time)) return false;
+    if (!take_der_time(rest, &out->signing_time) && !take_der_bit_string(rest, &out->signing_time))
+        return false;
     return take_der_bit_string(rest, &out->digest) &&
            der_take_universal(rest, V_ASN1_IA5STRING, &about);
 }
 
-static bool read_seal(struct bytes der, struct seal *out)
+static bool parse_seal_signature(struct bytes der, struct parsed_seal_signature *out)
 {
     struct bytes all, rest, token;
     if (!der_take_universal(&der, V_ASN1_SEQUENCE, &all) ||
         !read_common_signed_fields(&all, &rest, out))
         return false;
     if (take_der_bit_string(&all, &out->document.signature)) {
-        /* GM/T 0031: the certificate and algorithm are part of the signed data. */
+        /* Under the older seal standard GM/T 0031, the signer's certificate and the algorithm are
+         * inside the signed data. */
         struct bytes algorithm;
         return der_take_universal(&rest, V_ASN1_OCTET_STRING, &out->document.certificate) &&
                der_take_universal(&rest, V_ASN1_OBJECT, &algorithm);
     }
     if (!take_certificate_and_signature(&all, &out->document)) return false;
     if (der_take(&all, 0, V_ASN1_CONTEXT_SPECIFIC, &token))
-        (void)take_der_bit_string(&token, &out->token);
+        (void)take_der_bit_string(&token, &out->timestamp_token);
     return true;
 }
 
-/* --- verification ----------------------------------------------------------------------------- */
+/* --- Verifying an electronic seal's signatures and digest ------------------------------------- */
 
 static void free_x509(X509 **x)
 {
@@ -174,7 +182,7 @@ static X509 *read_certificate(struct bytes der)
 
 /* Parses an ASN.1 time. Returns false for anything else, since an older seal may hold a timestamp
  * token or text in that field. */
-static bool read_time(struct bytes der, struct time *out)
+static bool parse_asn1_time(struct bytes der, struct time *out)
 {
     struct tm      tm;
     const uint8_t *p = der.p;
@@ -186,9 +194,9 @@ static bool read_time(struct bytes der, struct time *out)
     return is_read;
 }
 
-static bool is_signed_by(const struct signed_part *part, X509 *x)
+static bool is_signed_by_certificate(const struct signed_data_with_signer *part, X509 *certificate)
 {
-    DEFER(free_pkey) EVP_PKEY *key = X509_get_pubkey(x);
+    DEFER(free_pkey) EVP_PKEY *key = X509_get_pubkey(certificate);
     return key != NULL && EVP_PKEY_is_a(key, "SM2") &&
            signer_key_verify(key, EVP_sm3(), &part->body, 1, part->signature);
 }
@@ -217,7 +225,7 @@ static bool matches_document_digest(const struct cms_question *q, struct bytes s
 
 /* Returns true if the signer's certificate is among the seal's authorised users, listed either
  * whole or as { algorithm, digest }. */
-static bool is_signer_authorised_for_seal(const struct seal *seal)
+static bool is_signer_authorised_for_seal(const struct parsed_seal_signature *seal)
 {
     const struct hash digest = hash_of(SUITE_GM, seal->document.certificate);
     struct bytes      rest = seal->certificates, one, kind, value;
@@ -234,7 +242,7 @@ static bool is_signer_authorised_for_seal(const struct seal *seal)
     return false;
 }
 
-/* --- the result ------------------------------------------------------------------------------- */
+/* --- Deciding whether an electronic seal is valid and trusted --------------------------------- */
 
 static bool set_seal_verdict(struct cms_answer *out, enum cms_state state, const char *why)
 {
@@ -243,16 +251,17 @@ static bool set_seal_verdict(struct cms_answer *out, enum cms_state state, const
     return false;
 }
 
-/* Verifies the holder's signature, the document's digest, the maker's signature, and that the
- * holder may use the seal. */
-static bool check_seal(const struct cms_question *q, const struct seal *seal, X509 *holder,
-                       X509 *maker, struct cms_answer *out)
+/* Verifies an electronic seal: its holder's signature, the document's digest, its maker's
+ * signature, and that the holder is authorised to use it. */
+static bool verify_seal_signatures(const struct cms_question          *q,
+                                   const struct parsed_seal_signature *seal, X509 *holder,
+                                   X509 *maker, struct cms_answer *out)
 {
-    if (!is_signed_by(&seal->document, holder))
+    if (!is_signed_by_certificate(&seal->document, holder))
         return set_seal_verdict(out, CMS_INVALID, "电子签章与签章人证书中的公钥不符");
     if (!matches_document_digest(q, seal->digest, holder))
         return set_seal_verdict(out, CMS_INVALID, "加盖电子印章之后文件被改动过");
-    if (!is_signed_by(&seal->picture, maker))
+    if (!is_signed_by_certificate(&seal->seal_data, maker))
         return set_seal_verdict(out, CMS_INVALID, "电子印章本身不是其制作者签发的，或被改动过");
     if (!is_signer_authorised_for_seal(seal))
         return set_seal_verdict(out, CMS_INVALID, "签章人不是这枚电子印章的使用人");
@@ -261,34 +270,37 @@ static bool check_seal(const struct cms_question *q, const struct seal *seal, X5
 
 /* Finds the time by which the signature provably existed: the earliest valid timestamp, or else
  * now. */
-static enum gz_err find_proven_signing_time(const struct cms_question *q, const struct seal *seal,
-                                            struct time *latest)
+static enum gz_err find_proven_signing_time(const struct cms_question          *q,
+                                            const struct parsed_seal_signature *seal,
+                                            struct time                        *latest)
 {
     struct timestamp t;
     *latest = q->now;
     if (q->has_proof && time_cmp(q->proof, *latest) < 0) *latest = q->proof;
-    if (seal->token.n == 0) return GZ_OK;
-    TRY(timestamp_check_parts(seal->token, seal->document.signature, (struct bytes){0}, q->roots,
-                              q->now, &t));
+    if (seal->timestamp_token.n == 0) return GZ_OK;
+    TRY(timestamp_check_parts(seal->timestamp_token, seal->document.signature, (struct bytes){0},
+                              q->roots, q->now, &t));
     if (t.state == TIMESTAMP_VALID && time_cmp(t.time, *latest) < 0) *latest = t.time;
     return GZ_OK;
 }
 
-static struct certificate_answer check_certificate_trust(const struct cms_question *q, X509 *x,
-                                                         struct time latest, bool has_time,
-                                                         struct time stated)
+static struct certificate_answer check_certificate_trust(const struct cms_question *q,
+                                                         X509 *certificate, struct time proven_time,
+                                                         bool        has_stated_time,
+                                                         struct time stated_time)
 {
-    const struct certificate_question about = {.x509 = x,
+    const struct certificate_question about = {.x509 = certificate,
                                                .roots = q->roots,
                                                .use = CERTIFICATE_SIGNS_CONTRACTS,
-                                               .latest = latest,
-                                               .has_time = has_time,
-                                               .time = stated};
+                                               .latest = proven_time,
+                                               .has_time = has_stated_time,
+                                               .time = stated_time};
     return signer_certificate_check(&about);
 }
 
-static enum gz_err check_seal_trust(const struct cms_question *q, const struct seal *seal,
-                                    X509 *holder, X509 *maker, struct cms_answer *out)
+static enum gz_err check_seal_trust(const struct cms_question          *q,
+                                    const struct parsed_seal_signature *seal, X509 *holder,
+                                    X509 *maker, struct cms_answer *out)
 {
     struct time latest, begin, end;
     TRY(find_proven_signing_time(q, seal, &latest));
@@ -297,7 +309,7 @@ static enum gz_err check_seal_trust(const struct cms_question *q, const struct s
         check_certificate_trust(q, holder, latest, out->has_time, out->time);
     (void)set_seal_verdict(out, by.is_trusted ? CMS_VALID : CMS_UNTRUSTED, by.why);
     if (!by.is_trusted) return GZ_OK;
-    if (!read_time(seal->begin, &begin) || !read_time(seal->end, &end) ||
+    if (!parse_asn1_time(seal->valid_from, &begin) || !parse_asn1_time(seal->valid_until, &end) ||
         (out->has_time && (time_cmp(out->time, begin) < 0 || time_cmp(out->time, end) > 0)))
         (void)set_seal_verdict(out, CMS_UNTRUSTED, "签章时间不在电子印章的有效期内");
     else if (!check_certificate_trust(q, maker, latest, true, begin).is_trusted)
@@ -326,19 +338,19 @@ bool is_seal_signature(struct bytes der)
 
 enum gz_err seal_signature_check(const struct cms_question *q, struct cms_answer *out)
 {
-    DEFER(buf_fini) struct buf joined = {0};
-    struct seal                seal = {0};
+    DEFER(buf_fini) struct buf   joined = {0};
+    struct parsed_seal_signature seal = {0};
     *out = (struct cms_answer){.state = CMS_UNSUPPORTED,
                                .why = "签名是电子印章（GB/T 38540），其格式或证书不能识别"};
-    if (!read_seal(q->cms, &seal)) return GZ_OK;
-    if (seal.old_maker.n > 0) TRY(rebuild_gmt0031_signed_data(&seal, &joined));
+    if (!parse_seal_signature(q->cms, &seal)) return GZ_OK;
+    if (seal.gmt0031_maker.n > 0) TRY(rebuild_gmt0031_signed_data(&seal, &joined));
     DEFER(free_x509) X509 *holder = read_certificate(seal.document.certificate);
-    DEFER(free_x509) X509 *maker = read_certificate(seal.picture.certificate);
+    DEFER(free_x509) X509 *maker = read_certificate(seal.seal_data.certificate);
     if (holder == NULL || maker == NULL) return GZ_OK;
     signer_certificate_name(holder, out->signer);
     strcpy(out->algorithm, "SM2-256 SM3");
     out->time = q->time;
-    out->has_time = read_time(seal.time, &out->time) || q->has_time;
-    if (!check_seal(q, &seal, holder, maker, out)) return GZ_OK;
+    out->has_time = parse_asn1_time(seal.signing_time, &out->time) || q->has_time;
+    if (!verify_seal_signatures(q, &seal, holder, maker, out)) return GZ_OK;
     return check_seal_trust(q, &seal, holder, maker, out);
 }

@@ -1,6 +1,6 @@
-/* Returns true if `der` is an electronic seal signature (SES_Signature) of GB/T 38540 or the older
- * GM/T 0031, which use SM2 with SM3. A PDF labels it either GM.sm2seal or as if it were a CMS
- * signature. */
+/* Returns true if `der` is an electronic seal signature (SES_Signature) under the Chinese standard
+ * GB/T 38540 or the older GM/T 0031. Both use SM2 with SM3. A PDF may declare such a signature as
+ * GM.sm2seal or as an ordinary CMS signature. */
 #pragma once
 #include "document/signature/cms_signature.h"
 

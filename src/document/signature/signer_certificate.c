@@ -17,8 +17,6 @@ enum { SM2_NUMBER_SIZE = 32, SM2_DER_SIZE_MAX = 72 };
 
 static const char sm2_id[] = "1234567812345678";
 
-/* --- the certificate -------------------------------------------------------------------------- */
-
 void signer_certificate_prepare(void *x509)
 {
     const X509 *x = x509;
@@ -29,7 +27,7 @@ void signer_certificate_prepare(void *x509)
     else ASN1_OCTET_STRING_free(id);
 }
 
-static void copy_masking_hidden_chars(struct bytes text, char out[SIGNER_NAME_SIZE])
+static void copy_replacing_invisible_chars(struct bytes text, char out[SIGNER_NAME_SIZE])
 {
     size_t n = 0;
     if (!text_is_utf8(text)) return;
@@ -55,7 +53,7 @@ void signer_certificate_name(const void *x509, char out[SIGNER_NAME_SIZE])
     if (at < 0) return;
     const int n =
         ASN1_STRING_to_UTF8(&text, X509_NAME_ENTRY_get_data(X509_NAME_get_entry(subject, at)));
-    if (n >= 0) copy_masking_hidden_chars((struct bytes){text, (size_t)n}, out);
+    if (n >= 0) copy_replacing_invisible_chars((struct bytes){text, (size_t)n}, out);
     OPENSSL_free(text);
 }
 
@@ -122,7 +120,7 @@ bool signer_key_verify(void *key, const void *digest, const struct bytes *parts,
     return is_fine;
 }
 
-/* --- key usage -------------------------------------------------------------------------------- */
+/* --- Checking that a certificate's key usage allows signing ----------------------------------- */
 
 static void free_extended_key_usage(EXTENDED_KEY_USAGE **p)
 {
@@ -173,7 +171,7 @@ static const char *why_unfit_to_sign_contracts(X509 *x)
     return NULL;
 }
 
-/* --- the chain -------------------------------------------------------------------------------- */
+/* --- Verifying the certificate chain up to a trusted root ------------------------------------- */
 
 static void free_store_ctx(X509_STORE_CTX **c)
 {
@@ -181,7 +179,7 @@ static void free_store_ctx(X509_STORE_CTX **c)
 }
 
 /* Verifies the chain at time `at`. Returns X509_V_OK or the first error. */
-static int verify_chain(const struct certificate_question *q, struct time at)
+static int verify_certificate_chain(const struct certificate_question *q, struct time at)
 {
     DEFER(free_store_ctx) X509_STORE_CTX *ctx = X509_STORE_CTX_new();
     if (q->roots == NULL) return X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY;
@@ -201,7 +199,7 @@ static int verify_chain(const struct certificate_question *q, struct time at)
     return is_fine ? X509_V_OK : X509_STORE_CTX_get_error(ctx);
 }
 
-static const char *describe_chain_error(int error)
+static const char *describe_certificate_chain_error(int error)
 {
     switch (error) {
     case X509_V_OK: return NULL;
@@ -217,7 +215,7 @@ static const char *describe_chain_error(int error)
     }
 }
 
-/* --- signing time ----------------------------------------------------------------------------- */
+/* --- Checking the signing time that the signer stated ----------------------------------------- */
 
 static struct time not_before_of(const X509 *x)
 {
@@ -229,7 +227,7 @@ static struct time not_before_of(const X509 *x)
 /* Returns the signing time that the signer stated. A time slightly before the certificate's
  * validity is moved to the start of that validity. A single-use certificate becomes valid at the
  * very moment of signing, so clock skew matters. */
-static struct time adjusted_signing_time(const struct certificate_question *q)
+static struct time signing_time_with_clock_tolerance(const struct certificate_question *q)
 {
     const struct time begin = not_before_of(q->x509);
     const int64_t     early = begin.s - q->time.s;
@@ -251,18 +249,20 @@ static const char *why_signing_time_implausible(const struct certificate_questio
 
 struct certificate_answer signer_certificate_check(const struct certificate_question *q)
 {
-    const struct time stated = adjusted_signing_time(q);
+    const struct time stated = signing_time_with_clock_tolerance(q);
     const char       *why =
         q->use == CERTIFICATE_SIGNS_CONTRACTS ? why_unfit_to_sign_contracts(q->x509) : NULL;
     if (why != NULL) return (struct certificate_answer){false, why};
-    const int error = verify_chain(q, q->latest);
+    const int error = verify_certificate_chain(q, q->latest);
     if (error == X509_V_OK)
         return (struct certificate_answer){true, why_signing_time_implausible(q, stated)};
     if (error != X509_V_ERR_CERT_HAS_EXPIRED)
-        return (struct certificate_answer){false, describe_chain_error(error)};
+        return (struct certificate_answer){false, describe_certificate_chain_error(error)};
     if (!q->has_time)
         return (struct certificate_answer){false, "签名没有说明时间；收到文件时证书已过期"};
-    const int then = verify_chain(q, time_cmp(stated, q->latest) < 0 ? stated : q->latest);
-    if (then != X509_V_OK) return (struct certificate_answer){false, describe_chain_error(then)};
+    const int then =
+        verify_certificate_chain(q, time_cmp(stated, q->latest) < 0 ? stated : q->latest);
+    if (then != X509_V_OK)
+        return (struct certificate_answer){false, describe_certificate_chain_error(then)};
     return (struct certificate_answer){true, "签名时间为签名人自称；收到文件时证书已过期"};
 }

@@ -1,6 +1,6 @@
 /* Determines which decision a defendant may appeal against now, and until when. Pure. */
 #pragma once
-#include "litigation/case/court_progress.h"
+#include "litigation/case/court_case_progress.h"
 
 enum appeal_target { APPEAL_OF_JUDGMENT, APPEAL_OF_DISMISSAL, APPEAL_OF_JURISDICTION };
 /* Returns the API name, such as "judgment". */
@@ -16,7 +16,7 @@ struct appeal_right {
     const struct docket_entry *decision;
     struct date                served_on, last_day;
 };
-/* Returns the right of participant number `place` to appeal. An expired period does not remove the
- * right, because the judge decides on a late appeal. Nor does the party's own earlier appeal, which
- * appeal_party_of finds. */
-struct appeal_right appeal_right_of(const struct court_progress *c, int place);
+/* Returns the right of participant number `party_number` to appeal. An expired period does not
+ * remove the right, because the judge decides on a late appeal. Nor does the party's own earlier
+ * appeal, which appeal_status_of_party finds. */
+struct appeal_right appeal_right_of(const struct court_case_progress *c, int party_number);

@@ -1,6 +1,6 @@
 #include "litigation/case/appeal_status.h"
 
-#include "litigation/case/domicile.h"
+#include "litigation/case/party_domicile.h"
 #include "litigation/jurisdiction_ruling.h"
 #include "litigation/loan_event.h"
 
@@ -20,22 +20,23 @@ bool appeal_is_pending(const struct appeal_status *s)
     return s->stage >= APPEAL_STAGE_LODGED && s->stage <= APPEAL_STAGE_ACCEPTED;
 }
 
-static int32_t day_of_step(const struct docket_entry *e)
+static int32_t day_of_docket_entry(const struct docket_entry *e)
 {
-    return days_since_1970_or_zero(case_entry_day(e));
+    return days_since_1970_or_zero(docket_entry_event_date(e));
 }
 
 static bool passes_case_to_higher_court(const struct docket_entry *e)
 {
     return e->code == DOCKET_SENT_UP ||
-           (e->code == DOCKET_APPEAL_ACCEPTED && e->by == BY_CASE_SYSTEM);
+           (e->code == DOCKET_APPEAL_ACCEPTED && e->actor == BY_CASE_SYSTEM);
 }
 
-/* Compares dates as well as the order of recording, because an appeal's acceptance that is reported
- * after the case's transfer to another court may have happened before that transfer. */
-const struct docket_entry *appeal_find_referral_entry(const struct docket *d)
+/* Finds the docket entry that passed the case to the appeal court. If the case was transferred
+ * between courts, the entry must be both dated and recorded after the transfer, because the
+ * previous court may report its steps late. */
+const struct docket_entry *appeal_find_referral_to_higher_court(const struct docket *d)
 {
-    const struct docket_entry *transfer = docket_last_entry(d, DOCKET_BIT(TRANSFERRED), 0),
+    const struct docket_entry *transfer = docket_find_last_entry(d, DOCKET_BIT(TRANSFERRED), 0),
                               *found = NULL;
     DOCKET_EACH(e, d)
         if (passes_case_to_higher_court(e) &&
@@ -45,16 +46,16 @@ const struct docket_entry *appeal_find_referral_entry(const struct docket *d)
     return found;
 }
 
-/* --- the appeals that count ------------------------------------------------------------------- */
+/* --- finding the appeals against the newest decision or ruling -------------------------------- */
 
 /* The appeals against one decision or ruling. A case may be appealed several times: against rulings
  * on jurisdiction, and after a remand. */
-struct appeal_round {
-    const struct court_progress *course;
-    bool                         is_interlocutory;
-    /* The appealed decision, or the entry that ended the previous appeals on jurisdiction; NULL if
-     * there is neither. */
-    const struct docket_entry   *since;
+struct appeals_against_decision {
+    const struct court_case_progress *progress;
+    bool                              is_interlocutory;
+    /* The docket entry that these appeals follow: the appealed decision, or the end of the previous
+     * appeals on jurisdiction. NULL if there is neither. */
+    const struct docket_entry        *preceding_entry;
 };
 
 static bool ends_interlocutory_appeal(const struct docket_entry *e)
@@ -62,178 +63,193 @@ static bool ends_interlocutory_appeal(const struct docket_entry *e)
     return jurisdiction_ruling_is_final(e) || e->code == DOCKET_TRANSFERRED;
 }
 
-static struct appeal_round find_newest_appeal_round(const struct court_progress *c)
+static struct appeals_against_decision find_newest_appealed_decision(
+    const struct court_case_progress *c)
 {
     const struct docket_entry *appeal =
-        docket_last_entry(&c->docket, DOCKET_BIT(APPEAL) | DOCKET_BIT(APPEAL_ACCEPTED), 0);
-    struct appeal_round round = {c, .since = c->decision};
+        docket_find_last_entry(&c->docket, DOCKET_BIT(APPEAL) | DOCKET_BIT(APPEAL_ACCEPTED), 0);
+    struct appeals_against_decision round = {c, .preceding_entry = c->decision};
     if (c->decision != NULL || appeal == NULL || !appeal->is_interlocutory) return round;
     round.is_interlocutory = true;
     DOCKET_EACH(e, &c->docket)
-        if (ends_interlocutory_appeal(e) && docket_entry_precedes(e, appeal)) round.since = e;
+        if (ends_interlocutory_appeal(e) && docket_entry_precedes(e, appeal))
+            round.preceding_entry = e;
     return round;
 }
 
-static bool belongs_to_appeal_round(const struct appeal_round *round, const struct docket_entry *e)
+static bool entry_belongs_to_current_appeals(const struct appeals_against_decision *appeals,
+                                             const struct docket_entry             *e)
 {
-    if (e->is_interlocutory != round->is_interlocutory) return false;
-    if (round->since == NULL) return true;
-    return round->is_interlocutory ? docket_entry_precedes(round->since, e)
-                                   : day_of_step(e) >= day_of_step(round->since);
+    if (e->is_interlocutory != appeals->is_interlocutory) return false;
+    if (appeals->preceding_entry == NULL) return true;
+    return appeals->is_interlocutory
+               ? docket_entry_precedes(appeals->preceding_entry, e)
+               : day_of_docket_entry(e) >= day_of_docket_entry(appeals->preceding_entry);
 }
 
-static bool decides_appeal_round(const struct appeal_round *round, const struct docket_entry *e)
+static bool entry_decides_current_appeals(const struct appeals_against_decision *appeals,
+                                          const struct docket_entry             *e)
 {
-    if (!round->is_interlocutory)
+    if (!appeals->is_interlocutory)
         return docket_entry_has_code(e, DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(FINAL_SERVED)) &&
-               belongs_to_appeal_round(round, e);
-    const bool is_after_appeal = round->since == NULL || docket_entry_precedes(round->since, e);
+               entry_belongs_to_current_appeals(appeals, e);
+    const bool is_after_appeal =
+        appeals->preceding_entry == NULL || docket_entry_precedes(appeals->preceding_entry, e);
     return is_after_appeal && jurisdiction_ruling_is_final(e);
 }
 
-/* --- one party -------------------------------------------------------------------------------- */
+/* --- working out one party's role and deadlines in the appeals -------------------------------- */
 
-static bool is_opponent(const struct court_progress *c, const struct docket_entry *appeal,
-                        int place)
+static bool is_party_opposed_to_appeal(const struct court_case_progress *c,
+                                       const struct docket_entry *appeal, int party_number)
 {
-    const bool           is_named = appeal->party >= 1 && appeal->party <= c->places_n;
-    const enum case_role role = c->roles[place - 1];
-    /* No defendant takes part in a suit that the court has refused. */
-    if (c->state == COURT_REFUSED || (!is_named && appeal->by != BY_FILER)) return false;
-    return appeal->by == BY_FILER || c->roles[appeal->party - 1] == CASE_PLAINTIFF
+    const bool                 is_named = appeal->party >= 1 && appeal->party <= c->participants_n;
+    const enum case_party_role role = c->roles[party_number - 1];
+    /* If the court refused to accept the suit, no defendant is involved, so an appeal has no
+     * opponent. */
+    if (c->state == COURT_REFUSED || (!is_named && appeal->actor != BY_FILER)) return false;
+    return appeal->actor == BY_FILER || c->roles[appeal->party - 1] == CASE_PLAINTIFF
                ? role == CASE_DEFENDANT
                : role == CASE_PLAINTIFF;
 }
 
-/* Returns the day of the latest step of participant number `place` that has one of these codes and
- * is not before the day `first`. Year 0: there is none. */
-static struct date last_day_of_party_step(const struct appeal_round *round, uint64_t codes,
-                                          int place, int32_t first)
+/* Returns the day of the latest step of participant number `party_number` that has one of these
+ * codes and is not before the day `first_day`. Year 0: there is none. */
+static struct date latest_entry_date_of_party(const struct appeals_against_decision *appeals,
+                                              uint64_t codes, int party_number, int32_t first_day)
 {
     struct date day = {0};
-    DOCKET_EACH(e, &round->course->docket)
-        if (docket_entry_has_code(e, codes) && e->party == place &&
-            belongs_to_appeal_round(round, e) && day_of_step(e) >= first &&
-            day_of_step(e) > days_since_1970_or_zero(day))
-            day = case_entry_day(e);
+    DOCKET_EACH(e, &appeals->progress->docket)
+        if (docket_entry_has_code(e, codes) && e->party == party_number &&
+            entry_belongs_to_current_appeals(appeals, e) && day_of_docket_entry(e) >= first_day &&
+            day_of_docket_entry(e) > days_since_1970_or_zero(day))
+            day = docket_entry_event_date(e);
     return day;
 }
 
 /* Whether the same party's appeal is already in the docket. A scan of the appeal may be entered as
  * a second entry, which needs no new service. */
-static bool repeats_appeal(const struct appeal_round *round, const struct docket_entry *appeal)
+static bool is_duplicate_appeal_entry(const struct appeals_against_decision *appeals,
+                                      const struct docket_entry             *appeal)
 {
-    DOCKET_EACH(e, &round->course->docket)
+    DOCKET_EACH(e, &appeals->progress->docket)
         if (e < appeal && e->code == DOCKET_APPEAL && e->party == appeal->party &&
-            belongs_to_appeal_round(round, e))
+            entry_belongs_to_current_appeals(appeals, e))
             return true;
     return false;
 }
 
-/* Fills in the dates on which the party is served with an appeal and answers it. A court's case
- * system reports every answer with one event, so a `defence` entry after the appeal counts as an
- * answer too. */
-static void set_appeal_response_dates(const struct appeal_round *round, int place,
-                                      struct appeal_party *p)
+/* Fills in the dates on which the party was served with an appeal and answered it. A court's system
+ * may record that answer as an ordinary defence, so a `defence` entry after the appeal counts
+ * too. */
+static void set_appeal_response_dates(const struct appeals_against_decision *appeals,
+                                      int party_number, struct party_appeal_status *p)
 {
     const struct docket_entry *appeal = p->responds_to;
-    const bool                 was_admitted = appeal->by == BY_JUDGE && appeal->came_on.year != 0;
-    p->serve_by = period_end_on_working_day(was_admitted ? appeal->at_day : case_entry_day(appeal),
-                                            SERVICE_DAYS)
-                      .date;
-    p->served_on =
-        last_day_of_party_step(round, DOCKET_BIT(APPEAL_SERVED), place, day_of_step(appeal));
-    p->answered_on = last_day_of_party_step(
-        round, DOCKET_BIT(APPEAL_ANSWERED) | DOCKET_BIT(DEFENCE), place, day_of_step(appeal));
+    const bool was_admitted = appeal->actor == BY_JUDGE && appeal->received_on.year != 0;
+    p->serve_by =
+        period_end_moved_to_working_day(
+            was_admitted ? appeal->recorded_on : docket_entry_event_date(appeal), SERVICE_DAYS)
+            .date;
+    p->served_on = latest_entry_date_of_party(appeals, DOCKET_BIT(APPEAL_SERVED), party_number,
+                                              day_of_docket_entry(appeal));
+    p->answered_on =
+        latest_entry_date_of_party(appeals, DOCKET_BIT(APPEAL_ANSWERED) | DOCKET_BIT(DEFENCE),
+                                   party_number, day_of_docket_entry(appeal));
     if (p->served_on.year != 0)
-        p->answer_by = deadline_for_party_domicile(&round->course->docket, place,
-                                                   LAST_DAY_APPEAL_ANSWER, p->served_on)
+        p->answer_by = deadline_adjusted_for_domicile(&appeals->progress->docket, party_number,
+                                                      LAST_DAY_APPEAL_ANSWER, p->served_on)
                            .date;
 }
 
-static struct appeal_party party_status_in_appeal(const struct appeal_round *round, int place)
+static struct party_appeal_status party_status_in_appeal(
+    const struct appeals_against_decision *appeals, int party_number)
 {
-    const struct court_progress *c = round->course;
-    struct appeal_party          p = {0};
-    if (!court_progress_has_party(c, place)) return p;
+    const struct court_case_progress *c = appeals->progress;
+    struct party_appeal_status        p = {0};
+    if (!court_case_has_party(c, party_number)) return p;
     DOCKET_EACH(e, &c->docket) {
-        if (e->code != DOCKET_APPEAL || !belongs_to_appeal_round(round, e) ||
-            repeats_appeal(round, e))
+        if (e->code != DOCKET_APPEAL || !entry_belongs_to_current_appeals(appeals, e) ||
+            is_duplicate_appeal_entry(appeals, e))
             continue;
-        const struct docket_entry *withdrawal = appeal_withdrawal(&c->docket, e);
-        if (e->party == place) {
+        const struct docket_entry *withdrawal = appeal_find_withdrawal(&c->docket, e);
+        if (e->party == party_number) {
             p.appeal = e;
             p.withdrawal = withdrawal;
             continue;
         }
-        const bool responds =
-            is_opponent(c, e, place) ||
-            last_day_of_party_step(round, DOCKET_BIT(APPEAL_SERVED), place, day_of_step(e)).year !=
-                0;
+        const bool responds = is_party_opposed_to_appeal(c, e, party_number) ||
+                              latest_entry_date_of_party(appeals, DOCKET_BIT(APPEAL_SERVED),
+                                                         party_number, day_of_docket_entry(e))
+                                      .year != 0;
         if (responds && withdrawal == NULL &&
             (p.responds_to == NULL || docket_entry_precedes(p.responds_to, e)))
             p.responds_to = e;
     }
-    if (p.responds_to != NULL) set_appeal_response_dates(round, place, &p);
+    if (p.responds_to != NULL) set_appeal_response_dates(appeals, party_number, &p);
     return p;
 }
 
-struct appeal_party appeal_party_of(const struct court_progress *c, int place)
+struct party_appeal_status appeal_status_of_party(const struct court_case_progress *c,
+                                                  int                               party_number)
 {
-    const struct appeal_round round = find_newest_appeal_round(c);
-    return party_status_in_appeal(&round, place);
+    const struct appeals_against_decision round = find_newest_appealed_decision(c);
+    return party_status_in_appeal(&round, party_number);
 }
 
-/* --- the whole case --------------------------------------------------------------------------- */
+/* --- working out the appeal status of the whole case ------------------------------------------ */
 
-static struct working_day deadline_to_send_case_up(const struct appeal_round *round,
-                                                   const struct docket_entry *newest)
+static struct working_day_date deadline_to_send_file_to_appeal_court(
+    const struct appeals_against_decision *appeals, const struct docket_entry *newest_appeal)
 {
-    const struct court_progress *c = round->course;
-    struct date last = c->state == COURT_REFUSED ? case_entry_day(newest) : (struct date){0};
-    for (int place = 1; place <= c->places_n; place++) {
-        const struct appeal_party p = party_status_in_appeal(round, place);
-        struct date               end = p.answer_by;
+    const struct court_case_progress *c = appeals->progress;
+    struct date                       last =
+        c->state == COURT_REFUSED ? docket_entry_event_date(newest_appeal) : (struct date){0};
+    for (int party_number = 1; party_number <= c->participants_n; party_number++) {
+        const struct party_appeal_status p = party_status_in_appeal(appeals, party_number);
+        struct date                      end = p.answer_by;
         if (p.responds_to == NULL) continue;
         if (p.answered_on.year != 0 && (end.year == 0 || days_since_1970_or_zero(p.answered_on) <
                                                              days_since_1970_or_zero(end)))
             end = p.answered_on;
-        if (end.year == 0) return (struct working_day){0};
+        if (end.year == 0) return (struct working_day_date){0};
         if (days_since_1970_or_zero(end) > days_since_1970_or_zero(last)) last = end;
     }
-    return last.year == 0 ? (struct working_day){0} : period_end_on_working_day(last, SENDING_DAYS);
+    return last.year == 0 ? (struct working_day_date){0}
+                          : period_end_moved_to_working_day(last, SENDING_DAYS);
 }
 
-/* Returns the stage that the appeals have reached according to this docket entry. */
-static enum appeal_stage appeal_stage_of_entry(const struct appeal_round *round,
-                                               const struct docket_entry *e)
+/* Returns the stage of the appeals that this docket entry marks, such as "lodged" or "decided".
+ * Returns APPEAL_STAGE_NONE for an unrelated entry. */
+static enum appeal_stage appeal_stage_of_entry(const struct appeals_against_decision *appeals,
+                                               const struct docket_entry             *e)
 {
-    if (decides_appeal_round(round, e)) return APPEAL_STAGE_DECIDED;
-    if (!belongs_to_appeal_round(round, e)) return APPEAL_STAGE_NONE;
+    if (entry_decides_current_appeals(appeals, e)) return APPEAL_STAGE_DECIDED;
+    if (!entry_belongs_to_current_appeals(appeals, e)) return APPEAL_STAGE_NONE;
     if (e->code == DOCKET_APPEAL_ACCEPTED) return APPEAL_STAGE_ACCEPTED;
     if (e->code == DOCKET_SENT_UP) return APPEAL_STAGE_SENT_UP;
     return e->code == DOCKET_APPEAL ? APPEAL_STAGE_LODGED : APPEAL_STAGE_NONE;
 }
 
-struct appeal_status appeal_status_of(const struct court_progress *c)
+struct appeal_status appeal_status_of(const struct court_case_progress *c)
 {
-    const struct appeal_round  round = find_newest_appeal_round(c);
-    const struct docket_entry *standing = NULL, *withdrawal = NULL;
-    struct appeal_status       s = {0};
+    const struct appeals_against_decision round = find_newest_appealed_decision(c);
+    const struct docket_entry            *pending_appeal = NULL, *withdrawal = NULL;
+    struct appeal_status                  s = {0};
     DOCKET_EACH(e, &c->docket) {
         const enum appeal_stage stage = appeal_stage_of_entry(&round, e);
         if (stage > s.stage) s.stage = stage;
         if (stage != APPEAL_STAGE_NONE && passes_case_to_higher_court(e)) s.sent_up = e;
         if (stage != APPEAL_STAGE_LODGED) continue;
-        const struct docket_entry *own = appeal_withdrawal(&c->docket, e);
-        if (own == NULL) standing = e;
+        const struct docket_entry *own = appeal_find_withdrawal(&c->docket, e);
+        if (own == NULL) pending_appeal = e;
         else if (withdrawal == NULL || docket_entry_precedes(withdrawal, own)) withdrawal = own;
     }
-    if (s.stage != APPEAL_STAGE_DECIDED && standing == NULL && withdrawal != NULL) {
+    if (s.stage != APPEAL_STAGE_DECIDED && pending_appeal == NULL && withdrawal != NULL) {
         s.stage = APPEAL_STAGE_WITHDRAWN;
         s.withdrawal = withdrawal;
     }
-    if (s.stage == APPEAL_STAGE_LODGED && standing != NULL)
-        s.send_by = deadline_to_send_case_up(&round, standing);
+    if (s.stage == APPEAL_STAGE_LODGED && pending_appeal != NULL)
+        s.send_by = deadline_to_send_file_to_appeal_court(&round, pending_appeal);
     return s;
 }

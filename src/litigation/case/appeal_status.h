@@ -1,11 +1,11 @@
-/* How the appeals in a case stand: who must be served with them and may answer, and when the file
- * is due at the higher court. Only appeals against the newest decision count, or before a decision
- * those against the newest ruling on jurisdiction. Entries are borrowed from the docket, and a date
- * in the year 0 is absent or unknown. Pure. */
+/* Determines the status of a case's appeals: who must be served with them and may answer, and when
+ * the case file is due at the higher court. Only appeals against the newest decision count; before
+ * a decision, those against the newest ruling on jurisdiction count. Entries are borrowed from the
+ * docket, and a date in the year 0 is absent or unknown. Pure. */
 #pragma once
 #include "litigation/appeal_withdrawal.h"
-#include "litigation/case/court_progress.h"
-#include "litigation/working_day.h"
+#include "litigation/case/court_case_progress.h"
+#include "litigation/working_day_calendar.h"
 
 enum appeal_stage {
     APPEAL_STAGE_NONE,
@@ -26,23 +26,24 @@ struct appeal_status {
     const struct docket_entry *withdrawal;
     /* The deadline for sending the case file to the higher court. It is set only at
      * APPEAL_STAGE_LODGED, once every respondent is served. */
-    struct working_day         send_by;
+    struct working_day_date    send_by;
 };
-struct appeal_status appeal_status_of(const struct court_progress *c);
+struct appeal_status appeal_status_of(const struct court_case_progress *c);
 /* Whether an appeal stands, and the second instance has yet to decide it. */
 bool                 appeal_is_pending(const struct appeal_status *s);
 
 /* One party's involvement in a case's appeals, as appellant or respondent. */
-struct appeal_party {
+struct party_appeal_status {
     const struct docket_entry *appeal, *withdrawal; /* the party's own appeal, and its withdrawal */
     /* The newest appeal to which the party may respond: an opponent's, or one served on the
      * party. */
     const struct docket_entry *responds_to;
     struct date                serve_by, served_on, answer_by, answered_on;
 };
-struct appeal_party appeal_party_of(const struct court_progress *c, int place);
+struct party_appeal_status appeal_status_of_party(const struct court_case_progress *c,
+                                                  int                               party_number);
 
 /* Returns the newest docket entry that passes the case to the higher court: `sent_up`, or the case
  * system's `appeal_accepted`. Entries before a transfer to another court do not count. NULL: there
  * is none. */
-const struct docket_entry *appeal_find_referral_entry(const struct docket *d);
+const struct docket_entry *appeal_find_referral_to_higher_court(const struct docket *d);

@@ -7,7 +7,7 @@ struct suit_stage_wording suit_stage_wording(enum suit_stage stage)
     return table[stage];
 }
 
-struct suit_stage_wording stage_detail_wording(enum suit_stage_detail detail)
+struct suit_stage_wording suit_substage_wording(enum suit_substage detail)
 {
     static const struct suit_stage_wording table[STAGE_DETAILS_N] = {
         [DETAIL_AWAITING_MONEY] = {.code = "awaiting_money", .label = DETAIL_AWAITING_MONEY_WORDS},
@@ -15,13 +15,14 @@ struct suit_stage_wording stage_detail_wording(enum suit_stage_detail detail)
     return table[detail];
 }
 
-/* A service entry that names no party counts as service on one more defendant. */
-static bool are_all_defendants_served(const struct court_progress *c)
+/* Whether the complaint was served on every defendant. A recorded service that names no recipient
+ * counts as service on one more defendant. */
+static bool are_all_defendants_served(const struct court_case_progress *c)
 {
     int open = 0;
-    for (int place = 1; place <= c->places_n; place++)
-        open += c->roles[place - 1] == CASE_DEFENDANT && court_progress_has_party(c, place) &&
-                docket_last_entry(&c->docket, DOCKET_BIT(SERVED), place) == NULL;
+    for (int place = 1; place <= c->participants_n; place++)
+        open += c->roles[place - 1] == CASE_DEFENDANT && court_case_has_party(c, place) &&
+                docket_find_last_entry(&c->docket, DOCKET_BIT(SERVED), place) == NULL;
     DOCKET_EACH(e, &c->docket) open -= e->code == DOCKET_SERVED && e->party == 0;
     return open <= 0;
 }
@@ -30,7 +31,7 @@ static enum case_enforcement_state enforcement_state_in_docket(const struct dock
 {
     enum case_enforcement_state now = ENFORCEMENT_NONE;
     DOCKET_EACH(e, d) {
-        if (docket_begins_enforcement(e)) now = ENFORCEMENT_RUNNING;
+        if (docket_entry_starts_enforcement(e)) now = ENFORCEMENT_RUNNING;
         if (e->code != DOCKET_ENFORCEMENT_ENDED) continue;
         now = e->result == RESULT_PAID        ? ENFORCEMENT_PAID
               : e->result == RESULT_NO_ASSETS ? ENFORCEMENT_SUSPENDED
@@ -39,39 +40,41 @@ static enum case_enforcement_state enforcement_state_in_docket(const struct dock
     return now;
 }
 
-static struct case_steps case_steps_from_docket(const struct court_progress *c,
-                                                struct case_finality force, struct date day)
+static struct case_milestones case_milestones_from_docket(const struct court_case_progress *c,
+                                                          struct decision_finality finality,
+                                                          struct date              day)
 {
-    const struct docket_entry *hearing = docket_last_entry(&c->docket, DOCKET_BIT(HEARING), 0);
+    const struct docket_entry *hearing = docket_find_last_entry(&c->docket, DOCKET_BIT(HEARING), 0);
     const bool is_decided = docket_entry_has_code(c->decision, DOCKET_BIT(DECISION));
-    return (struct case_steps){
+    return (struct case_milestones){
         .is_received = true,
         .is_supplement_due = c->state == COURT_SUPPLEMENT_DUE,
         .is_accepted = c->state == COURT_ACCEPTED,
-        .is_fee_open = c->is_fee_open,
+        .is_fee_open = c->is_fee_unpaid,
         .is_served = are_all_defendants_served(c),
-        .hearing_on = hearing == NULL ? (struct date){0} : hearing->when_day,
+        .hearing_on = hearing == NULL ? (struct date){0} : hearing->occurs_on,
         .is_withdrawn = c->state == COURT_WITHDRAWN || c->state == COURT_DEEMED_WITHDRAWN,
         .is_rejected = c->state == COURT_RETURNED || c->state == COURT_REFUSED ||
                        docket_entry_has_code(c->decision, DOCKET_BIT(DISMISSED)),
         .is_concluded = c->state == COURT_CONCLUDED,
         .is_decided = is_decided,
         .is_settlement = is_decided && c->decision->result == RESULT_MEDIATION,
-        .is_on_appeal = force.stage == FINALITY_APPEALED,
-        .is_in_force =
-            force.stage >= FINALITY_COMPUTED && date_to_days(force.on) <= date_to_days(day),
+        .is_on_appeal = finality.stage == FINALITY_APPEALED,
+        .is_in_force = finality.stage >= FINALITY_COMPUTED &&
+                       date_to_days(finality.effective_on) <= date_to_days(day),
         .enforcement = enforcement_state_in_docket(&c->docket)};
 }
 
-static enum suit_stage stage_of_draft(enum suit_state draft)
+static enum suit_stage suit_stage_from_draft_state(enum suit_draft_state draft)
 {
     if (draft == SUIT_DROPPED) return STAGE_DROPPED;
     if (draft == SUIT_APPROVED) return STAGE_READY;
     return draft == SUIT_DRAFTED ? STAGE_REVIEW : STAGE_DRAFTING;
 }
 
-/* Courts do not report every step, so a later step counts even if an earlier one is missing. */
-static enum suit_stage stage_before_decision(const struct case_steps *s, struct date day)
+/* Returns the stage of an undecided case. Courts do not report every step, so a later step counts
+ * even if an earlier one is missing. */
+static enum suit_stage stage_before_decision(const struct case_milestones *s, struct date day)
 {
     if (s->is_concluded) return STAGE_UNRECORDED;
     if (s->hearing_on.year != 0)
@@ -81,8 +84,9 @@ static enum suit_stage stage_before_decision(const struct case_steps *s, struct 
     return s->is_served ? STAGE_HEARING : STAGE_SERVICE;
 }
 
-static enum suit_stage stage_after_decision(const struct case_steps      *s,
-                                            const struct case_bank_facts *bank, struct date day)
+static enum suit_stage stage_after_decision(const struct case_milestones           *s,
+                                            const struct case_status_known_to_bank *bank,
+                                            struct date                             day)
 {
     if (s->is_on_appeal) return STAGE_APPEAL;
     if (bank != NULL && bank->debt == CASE_DEBT_DENIED) return STAGE_LOST;
@@ -94,10 +98,11 @@ static enum suit_stage stage_after_decision(const struct case_steps      *s,
     return s->is_settlement ? STAGE_SETTLEMENT : STAGE_PAYING;
 }
 
-static enum suit_stage stage_of_steps(const struct case_steps      *s,
-                                      const struct case_bank_facts *bank, struct date day)
+static enum suit_stage stage_from_milestones(const struct case_milestones           *s,
+                                             const struct case_status_known_to_bank *bank,
+                                             struct date                             day)
 {
-    if (bank != NULL && !s->is_received) return stage_of_draft(bank->draft);
+    if (bank != NULL && !s->is_received) return suit_stage_from_draft_state(bank->draft_state);
     if (s->is_withdrawn) return STAGE_WITHDRAWN;
     if (s->is_rejected) return STAGE_REJECTED;
     const bool is_enforced = s->enforcement == ENFORCEMENT_PAID;
@@ -106,33 +111,35 @@ static enum suit_stage stage_of_steps(const struct case_steps      *s,
     if (bank == NULL && is_enforced) return STAGE_ENFORCED;
     if (bank != NULL && bank->debt == CASE_DEBT_PAID && (!s->is_on_appeal || is_enforced))
         return STAGE_PAID;
-    if (bank != NULL && bank->is_sold && !s->is_on_appeal) return STAGE_SOLD;
+    if (bank != NULL && bank->is_claim_sold && !s->is_on_appeal) return STAGE_SOLD;
     if (s->enforcement == ENFORCEMENT_RUNNING || (is_enforced && bank->debt != CASE_DEBT_DENIED))
         return STAGE_ENFORCING;
     if (s->enforcement == ENFORCEMENT_SUSPENDED) return STAGE_SUSPENDED;
     return s->is_decided ? stage_after_decision(s, bank, day) : stage_before_decision(s, day);
 }
 
-static enum suit_stage_detail stage_detail_for_bank(const struct case_bank_facts *bank,
-                                                    enum suit_stage               stage)
+static enum suit_substage suit_substage_for_bank(const struct case_status_known_to_bank *bank,
+                                                 enum suit_stage                         stage)
 {
-    if (stage == STAGE_ENFORCING && bank->steps.enforcement == ENFORCEMENT_PAID)
+    if (stage == STAGE_ENFORCING && bank->milestones.enforcement == ENFORCEMENT_PAID)
         return DETAIL_AWAITING_MONEY;
     const bool is_before_decision = stage >= STAGE_RECEIVED && stage <= STAGE_HEARD;
-    return bank->is_fee_sent && is_before_decision ? DETAIL_FEE_SENT : DETAIL_NONE;
+    return bank->is_court_fee_in_transit && is_before_decision ? DETAIL_FEE_SENT : DETAIL_NONE;
 }
 
-enum gz_err case_status_on(const struct case_status_input *f, struct date day,
-                           struct case_status *out)
+enum gz_err case_status_compute_for_day(const struct case_status_input *f, struct date day,
+                                        struct case_status *out)
 {
     struct case_status s = {0};
-    assert(f->course != NULL || (f->bank != NULL && f->defendant == NULL));
-    if (f->course != NULL) s.force = court_progress_finality(f->course);
-    if (f->defendant != NULL) TRY(party_status_on(f->course, *f->defendant, day, &s.party));
-    const struct case_steps steps =
-        f->bank != NULL ? f->bank->steps : case_steps_from_docket(f->course, s.force, day);
-    s.stage = stage_of_steps(&steps, f->bank, day);
-    if (f->bank != NULL) s.detail = stage_detail_for_bank(f->bank, s.stage);
+    assert(f->court_record != NULL || (f->bank_view != NULL && f->defendant == NULL));
+    if (f->court_record != NULL) s.finality = court_case_decision_finality(f->court_record);
+    if (f->defendant != NULL)
+        TRY(defendant_case_status_on(f->court_record, *f->defendant, day, &s.party));
+    const struct case_milestones steps =
+        f->bank_view != NULL ? f->bank_view->milestones
+                             : case_milestones_from_docket(f->court_record, s.finality, day);
+    s.stage = stage_from_milestones(&steps, f->bank_view, day);
+    if (f->bank_view != NULL) s.detail = suit_substage_for_bank(f->bank_view, s.stage);
     *out = s;
     return GZ_OK;
 }

@@ -1,8 +1,8 @@
 /* Determines which stage a case is in on a given day, as the bank, the court or a defendant sees
  * it. Pure. */
 #pragma once
-#include "litigation/case/party_stage.h"
-#include "litigation/suit_state.h"
+#include "litigation/case/defendant_case_stage.h"
+#include "litigation/suit_draft_state.h"
 
 /* The stages of a suit. Columns: constant, API code, Chinese label, and the colour class for
  * display. The stages are in chronological order, followed by the other outcomes, and are never
@@ -19,13 +19,13 @@
     X(HEARD, "heard", "待判决", "info")                                                            \
     X(JUDGED, "judged", "已判决", "info")                                                          \
     X(APPEAL, "appeal", "二审中", "info")                                                          \
-    X(IN_FORCE, "in_force", "已生效", "info") /* only in the court's view, which lacks payments */ \
+    X(IN_FORCE, "in_force", "已生效", "info") /* used only in the court's view */                  \
     X(PAYING, "paying", "履行期内", "info")                                                        \
     X(SETTLEMENT, "settlement", "调解履行中", "info")                                              \
     X(ENFORCEABLE, "enforceable", "待申请执行", "warn")                                            \
     X(ENFORCING, "enforcing", "执行中", "info")                                                    \
     X(SUSPENDED, "suspended", "终本", "warn")                                                      \
-    X(ENFORCED, "paid", "执行完毕", "info") /* only in the court's view, which lacks payments */   \
+    X(ENFORCED, "paid", "执行完毕", "info") /* used only in the court's view */                    \
     X(PAID, "paid", "已结清", "ok")                                                                \
     X(DROPPED, "dropped", "已放弃", "wait")                                                        \
     X(WITHDRAWN, "withdrawn", "已撤诉", "wait")                                                    \
@@ -41,17 +41,17 @@ enum suit_stage {
         SUIT_STAGES_N
 };
 struct suit_stage_wording {
-    const char *code, *label, *tone;
+    const char *code, *label, *colour_class;
 };
 struct suit_stage_wording suit_stage_wording(enum suit_stage stage);
 
 /* Labels that the bank's pages show instead of the stage's label while money is in transit. */
 #define DETAIL_AWAITING_MONEY_WORDS "执行完毕，款项待到账"
 #define DETAIL_FEE_SENT_WORDS       "已付待到账"
-enum suit_stage_detail { DETAIL_NONE, DETAIL_AWAITING_MONEY, DETAIL_FEE_SENT, STAGE_DETAILS_N };
-/* Returns the API code and label of a stage's refinement, such as "fee sent". The result has no
- * colour class, and its code is NULL for DETAIL_NONE. */
-struct suit_stage_wording stage_detail_wording(enum suit_stage_detail detail);
+enum suit_substage { DETAIL_NONE, DETAIL_AWAITING_MONEY, DETAIL_FEE_SENT, STAGE_DETAILS_N };
+/* Returns the API code and label of a sub-stage of a suit, such as "court fee sent". The result has
+ * no colour class, and its code is NULL for DETAIL_NONE. */
+struct suit_stage_wording suit_substage_wording(enum suit_substage detail);
 
 enum case_enforcement_state {
     ENFORCEMENT_NONE, /* enforcement was never applied for, or the application was withdrawn */
@@ -61,54 +61,58 @@ enum case_enforcement_state {
     ENFORCEMENT_PAID
 };
 /* The steps that a case has passed. */
-struct case_steps {
+struct case_milestones {
     bool        is_received, is_supplement_due, is_accepted, is_fee_open;
     bool        is_served;  /* every defendant was served */
     struct date hearing_on; /* the day of the newest hearing; year 0: none was set */
     bool        is_withdrawn, is_rejected, is_concluded;
-    /* The case was decided on the merits; it ended in a court-approved settlement (调解书). */
+    /* Whether the case was decided on the merits, and whether by a court-approved settlement. */
     bool        is_decided, is_settlement;
     bool        is_on_appeal, is_in_force;
     enum case_enforcement_state enforcement;
 };
 
 enum case_debt_state {
-    CASE_DEBT_UNKNOWN, /* nobody has entered what the judgment orders (判项) */
+    CASE_DEBT_UNKNOWN, /* the amounts that the judgment awards are not entered yet */
     CASE_DEBT_OPEN,
     CASE_DEBT_PAID,
     CASE_DEBT_DENIED /* the judgment awards nothing */
 };
-/* The bank's view of a case. The procedural steps in this view replace those from the court's
- * docket, because they also include events that staff entered from court documents, and the bank's
- * enforcement application. */
-struct case_bank_facts {
+/* What the bank knows about a case. Its milestones are used instead of the court's docket, because
+ * they also cover events that staff entered from court documents, and the bank's own application
+ * for enforcement. */
+struct case_status_known_to_bank {
     /* The state of the bank's draft, which decides the stage until a court has received the
      * suit. */
-    enum suit_state      draft;
-    struct case_steps    steps;
-    enum case_debt_state debt;
-    bool        is_fee_sent; /* accounting has paid a fee, and the court has not confirmed it */
-    bool        is_sold;     /* the bank has sold the whole adjudicated claim */
-    struct date pay_by;      /* due date of the first unpaid instalment; year 0: unknown */
+    enum suit_draft_state  draft_state;
+    struct case_milestones milestones;
+    enum case_debt_state   debt;
+    bool is_court_fee_in_transit; /* the bank has paid a court fee that the court has not confirmed
+                                   */
+    bool is_claim_sold;           /* the bank has sold the whole adjudicated claim */
+    struct date pay_by;           /* due date of the first unpaid instalment; year 0: unknown */
 };
 
 struct case_status_input {
-    /* The court's record of the case. It may be NULL in the bank's view, unless a defendant is also
-     * given. */
-    const struct court_progress       *course;
-    const struct case_bank_facts      *bank; /* the bank's own facts; NULL for the court's view */
-    const struct person_party_numbers *defendant; /* NULL unless the view is for a defendant */
+    /* The court's record of the case. It may be NULL if `bank_view` is given and `defendant` is
+     * not. */
+    const struct court_case_progress *court_record;
+    const struct case_status_known_to_bank
+        *bank_view; /* the bank's own facts; NULL for the court's view */
+    const struct defendant_participant_numbers
+        *defendant; /* NULL unless the view is for a defendant */
 };
 struct case_status {
-    enum suit_stage        stage;
-    enum suit_stage_detail detail; /* a refinement of the stage; set only in the bank's view */
+    enum suit_stage              stage;
+    /* A sub-stage, such as "court fee sent"; only in the bank's view */
+    enum suit_substage           detail;
     /* When the decision takes effect; set only if the court's record was given. */
-    struct case_finality   force;
+    struct decision_finality     finality;
     /* The defendant's own stage and deadlines. It is set only in a defendant's view, and is the
      * only member that a defendant may be shown. */
-    struct party_status    party;
+    struct defendant_case_status party;
 };
 /* Computes the case's status on `day`. Only a defendant's view can fail. GZ_MISSING: the defendant
  * was not served. GZ_MALFORMED: a service entry has no date. */
-enum gz_err case_status_on(const struct case_status_input *f, struct date day,
-                           struct case_status *out);
+enum gz_err case_status_compute_for_day(const struct case_status_input *f, struct date day,
+                                        struct case_status *out);

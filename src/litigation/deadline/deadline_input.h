@@ -1,8 +1,8 @@
 /* The input of the deadline rules: a day, and events in which the names of parties, loan notes,
  * suits and assets are replaced by numbers. Private to this folder. Pure. */
 #pragma once
-#include "litigation/deadline/deadline.h"
-#include "litigation/deadline/period.h"
+#include "litigation/deadline/deadline_calculation.h"
+#include "litigation/deadline/legal_period_calendar.h"
 
 struct deadline_input {
     int32_t                       day;
@@ -12,12 +12,12 @@ struct deadline_input {
     /* The text of each numbered party, note, suit or asset; entry 0 is empty. */
     struct bytes                 *names;
     size_t                        names_n;
-    /* The number that stands for the bank in events; 0: no event names the bank. */
+    /* The party id that stands for the bank in events; 0: no event names the bank. */
     uint32_t                      bank;
 };
 /* Parses the JSON input of `guzheng calc deadlines`. GZ_MALFORMED: `refusals` lists every error.
  * GZ_MEMORY: the arena is full. */
-enum gz_err deadline_input_read(struct bytes question, struct json_input_errors *refusals,
+enum gz_err deadline_input_read(struct bytes request_json, struct json_input_errors *refusals,
                                 struct deadline_input *out);
 /* Builds the deadline rules' input from a query's events. GZ_MALFORMED: the day or an event is
  * invalid. GZ_MEMORY: the arena is full. */

@@ -1,16 +1,16 @@
 #include "litigation/judged/award_interest_sheet.h"
 
-#include "base/date_text.h"
-#include "litigation/claim_steps.h"
-#include "litigation/document_from_template.h"
-#include "litigation/suit_claim.h"
+#include "base/chinese_date.h"
+#include "litigation/claim_calculation_rows.h"
+#include "litigation/court_document_generator.h"
+#include "litigation/suit_claim_amounts.h"
 
-static struct money money_of_wide_fen(fen amount)
+static struct money money_from_fen_amount(fen amount)
 {
     return money_of_fen((int64_t)amount);
 }
 
-static enum gz_err keep_text(struct arena *arena, struct bytes text, struct bytes *out)
+static enum gz_err copy_text_to_arena(struct arena *arena, struct bytes text, struct bytes *out)
 {
     uint8_t *copy = arena_alloc(arena, text.n);
     if (copy == NULL) return GZ_MEMORY;
@@ -19,40 +19,41 @@ static enum gz_err keep_text(struct arena *arena, struct bytes text, struct byte
     return GZ_OK;
 }
 
-/* --- the rows --------------------------------------------------------------------------------- */
+/* --- building the rows of the interest calculation sheet -------------------------------------- */
 
-static enum gz_err claim_step_to_sheet_row(const struct claim_step *step, struct arena *arena,
+static enum gz_err claim_step_to_sheet_row(const struct claim_table_row *step, struct arena *arena,
                                            struct suit_step *out)
 {
     DEFER(buf_fini) struct buf formula = {0};
     *out = (struct suit_step){
-        .kind = bytes_str(claim_step_kind_name(step->kind)),
-        .name = step->name,
+        .kind = bytes_str(claim_table_row_kind_name(step->kind)),
+        .name = step->cost_name,
         .from = step->from,
         .to = step->to,
-        .date = step->date,
-        .note = step->note,
+        .date = step->payment_date,
+        .note = step->note_number,
         .days = (uint64_t)step->days,
-        .amount = money_of_wide_fen(step->amount < 0 ? -step->amount : step->amount)};
+        .amount = money_from_fen_amount(step->amount < 0 ? -step->amount : step->amount)};
     if (step->kind == STEP_PAYMENT) {
         const struct claim_payment_split *s = &step->split;
         struct suit_split                *split = arena_alloc(arena, sizeof *split);
         if (split == NULL) return GZ_MEMORY;
-        *split = (struct suit_split){.costs = money_of_wide_fen(s->costs),
-                                     .interest = money_of_wide_fen(s->interest),
-                                     .penalty = money_of_wide_fen(s->penalty),
-                                     .compound = money_of_wide_fen(s->compound),
-                                     .principal = money_of_wide_fen(s->principal)};
+        *split = (struct suit_split){.costs = money_from_fen_amount(s->costs),
+                                     .interest = money_from_fen_amount(s->interest),
+                                     .penalty = money_from_fen_amount(s->penalty),
+                                     .compound = money_from_fen_amount(s->compound),
+                                     .principal = money_from_fen_amount(s->principal)};
         out->split = split;
     }
     if (step->days == 0) return GZ_OK;
-    TRY(claim_step_add_formula(step, &formula));
+    TRY(claim_table_append_formula(step, &formula));
     const struct bytes text = buf_bytes(&formula);
-    return keep_text(arena, bytes_slice(text, bytes_find(text, '=') + 2, text.n), &out->formula);
+    return copy_text_to_arena(arena, bytes_slice(text, bytes_find(text, '=') + 2, text.n),
+                              &out->formula);
 }
 
 static enum gz_err list_calculation_sheet_rows(const struct recalculated_claim *claim,
-                                               struct arena *arena, struct suit_array *out)
+                                               struct arena *arena, struct suit_struct_array *out)
 {
     const struct {
         const char *name;
@@ -62,40 +63,40 @@ static enum gz_err list_calculation_sheet_rows(const struct recalculated_claim *
         {"超出请求的本金", claim->excess.principal}, {"超出请求的利息", claim->excess.interest},
         {"超出请求的罚息", claim->excess.penalty},   {"超出请求的复利", claim->excess.compound},
         {"超出请求的费用", claim->excess.costs}};
-    struct claim_step_iterator steps = {.result = &claim->calculated};
-    struct claim_step          step;
-    size_t                     n = 0;
-    while (claim_step_iterator_next(&steps, &step))
+    struct claim_table_row_iterator steps = {.result = &claim->calculated};
+    struct claim_table_row          step;
+    size_t                          n = 0;
+    while (claim_table_next_row(&steps, &step))
         if (++n > PAPER_ROWS_MAX) return GZ_LIMIT;
     struct suit_step *rows = arena_array(arena, n + COUNT_OF(deductions), sizeof *rows);
     if (rows == NULL) return GZ_MEMORY;
-    steps = (struct claim_step_iterator){.result = &claim->calculated};
-    for (n = 0; claim_step_iterator_next(&steps, &step); n++)
+    steps = (struct claim_table_row_iterator){.result = &claim->calculated};
+    for (n = 0; claim_table_next_row(&steps, &step); n++)
         TRY(claim_step_to_sheet_row(&step, arena, &rows[n]));
     for (size_t i = 0; i < COUNT_OF(deductions); i++)
         if (deductions[i].amount > 0)
             rows[n++] = (struct suit_step){.kind = BYTES_LIT("deduction"),
                                            .name = bytes_str(deductions[i].name),
-                                           .amount = money_of_wide_fen(deductions[i].amount)};
-    *out = (struct suit_array){rows, n};
+                                           .amount = money_from_fen_amount(deductions[i].amount)};
+    *out = (struct suit_struct_array){rows, n};
     return GZ_OK;
 }
 
-/* Removes the links from the sheet's values to their sources. The template's links point into the
- * bank's data about the suit, which the court does not have. */
-static enum gz_err remove_value_source_links(struct arena *arena, struct paper *sheet)
+/* Removes the references from the interest sheet's values to the data that they came from. The
+ * template refers to the bank's data about the suit, which the court does not have. */
+static enum gz_err remove_data_source_links_from_sheet(struct arena *arena, struct paper *sheet)
 {
     struct court_document_row *rows = arena_array(arena, sheet->rows_n, sizeof *rows);
     if (rows == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < sheet->rows_n; i++) {
         rows[i] = sheet->rows[i];
-        rows[i].sources.n = rows[i].marks_n = 0;
+        rows[i].source_json_pointers.n = rows[i].value_origins_n = 0;
     }
     sheet->rows = rows;
     return GZ_OK;
 }
 
-/* --- the foot --------------------------------------------------------------------------------- */
+/* --- writing the remarks below the interest sheet's table ------------------------------------- */
 
 static enum gz_err add_repayment_lines(const struct recalculated_claim *claim, struct buf *out)
 {
@@ -132,25 +133,26 @@ static enum gz_err add_rate_and_maturity_lines(const struct recalculated_claim *
 
 /* Appends a line that states how much was claimed as penalty interest but is awarded as ordinary or
  * compound interest. The judge must know where an awarded item exceeds the item claimed. */
-static enum gz_err add_reclassified_penalty_line(const struct recalculated_claim *claim,
-                                                 struct buf                      *out)
+static enum gz_err explain_penalty_awarded_as_interest(const struct recalculated_claim *claim,
+                                                       struct buf                      *out)
 {
     if (claim->converted_penalty == 0) return GZ_OK;
     TRY(buf_add_all(out, "截至", date_in_chinese(claim->claimed_until).text,
                     "的期内利息及复利中的"));
-    TRY(money_add_grouped(money_of_wide_fen(claim->converted_penalty), out));
+    TRY(money_add_grouped(money_from_fen_amount(claim->converted_penalty), out));
     return buf_add_str(out, "元，原告按罚息请求；三项合计未超出请求。\n");
 }
 
-static enum gz_err add_continuing_interest_lines(const struct award *award, struct buf *out)
+static enum gz_err add_continuing_interest_lines(const struct judgment_award *award,
+                                                 struct buf                  *out)
 {
     char rate[RATE_TEXT_SIZE];
     for (size_t i = 0; i < award->accruals_n; i++) {
         const struct awarded_continuing_interest *a = &award->accruals[i];
         TRY(buf_add_all(out, "自", date_in_chinese(award->accrues_from).text,
                         "起至实际清偿之日止，",
-                        a->on == ACCRUES_ON_PRINCIPAL ? "罚息以本金" : "复利以期内利息"));
-        TRY(money_add_grouped(money_of_wide_fen(a->base), out));
+                        a->base_kind == ACCRUES_ON_PRINCIPAL ? "罚息以本金" : "复利以期内利息"));
+        TRY(money_add_grouped(money_from_fen_amount(a->base), out));
         TRY(buf_addf(out, "元为基数，按年利率%s%%计算，一年按%d日计。\n",
                      rate_format_as_percent(a->rate, rate), award->day_base));
     }
@@ -158,40 +160,40 @@ static enum gz_err add_continuing_interest_lines(const struct award *award, stru
 }
 
 static enum gz_err write_interest_sheet_footer(const struct recalculated_claim *claim,
-                                               const struct award *award, struct arena *arena,
-                                               struct bytes *out)
+                                               const struct judgment_award     *award,
+                                               struct arena *arena, struct bytes *out)
 {
     DEFER(buf_fini) struct buf text = {0};
     TRY(buf_add_str(&text, "本表依据原告提交并通过核验的记录计算。\n"));
     TRY(add_repayment_lines(claim, &text));
     TRY(add_rate_and_maturity_lines(claim, &text));
-    TRY(add_reclassified_penalty_line(claim, &text));
+    TRY(explain_penalty_awarded_as_interest(claim, &text));
     TRY(add_continuing_interest_lines(award, &text));
     text.n--;
-    return keep_text(arena, buf_bytes(&text), out);
+    return copy_text_to_arena(arena, buf_bytes(&text), out);
 }
 
 enum gz_err award_interest_sheet_make(const struct recalculated_claim *claim,
-                                      const struct award *award, const char *case_number,
+                                      const struct judgment_award *award, const char *case_number,
                                       struct arena *arena, struct paper *out)
 {
     DEFER(buf_fini) struct buf head = {0};
     const struct bytes         none = {0};
-    struct suit_result         result = {.total = money_of_wide_fen(claim->total)};
+    struct suit_result         result = {.total = money_from_fen_amount(claim->total)};
     const struct suit_derived  derived = {.last = claim->counted_until};
     const struct suit_facts    facts = {
            .result = &result, .derived = &derived, .notes.n = claim->calculated.notes_n};
     struct document_template form;
     struct template_error    fault;
     struct paper             sheet;
-    assert(claim->obstacle != FOUND_EARLIER_REPAYMENT);
+    assert(claim->obstacle != OBSTACLE_EARLIER_REPAYMENT);
     TRY(list_calculation_sheet_rows(claim, arena, &result.steps));
     TRY(document_template_load(PAPER_INTEREST, none, none, arena, &form, &fault));
     TRY(document_make_for_suit(PAPER_INTEREST, &form, &facts, arena, &sheet, &fault));
-    TRY(remove_value_source_links(arena, &sheet));
+    TRY(remove_data_source_links_from_sheet(arena, &sheet));
     if (case_number[0] != 0) TRY(buf_add_all(&head, "案号：", case_number, "　"));
     TRY(buf_add(&head, sheet.head));
-    TRY(keep_text(arena, buf_bytes(&head), &sheet.head));
+    TRY(copy_text_to_arena(arena, buf_bytes(&head), &sheet.head));
     TRY(write_interest_sheet_footer(claim, award, arena, &sheet.foot));
     sheet.title = BYTES_LIT("利息计算表（法院重算）");
     *out = sheet;

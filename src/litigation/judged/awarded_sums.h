@@ -7,6 +7,7 @@ struct awarded_sums {
     int64_t fee; /* the defendants' share of the court fee; awarded_sums_total leaves it out */
 };
 int64_t             awarded_sums_total(struct awarded_sums s);
-/* Splits a settlement's total into the claim's items. A reduction comes off the interest first, and
- * any excess over the claim counts as penalty interest accrued since. */
+/* Splits a settlement's total into principal, interest and the other items claimed. If the total is
+ * less than the claim, interest is reduced first. If it is more, the excess counts as penalty
+ * interest. */
 struct awarded_sums split_total_into_awarded_sums(int64_t total, struct awarded_sums claimed);

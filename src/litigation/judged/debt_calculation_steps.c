@@ -13,13 +13,14 @@ void debt_steps_add_interest_periods(struct debt_calculation_steps *s,
     if (s == NULL || term.base <= 0) return;
     for (int32_t day = term.first; day <= term.last; day++) {
         const int64_t rate =
-            term.rate + (int64_t)judgment_rate_sum_over_days(floating, day, day + 1);
-        struct debt_interest_period *newest = s->open.n == 0 ? NULL : &s->open.all[s->open.n - 1];
+            term.rate + (int64_t)judgment_rate_sum_of_daily_values(floating, day, day + 1);
+        struct debt_interest_period *newest =
+            s->pending_periods.n == 0 ? NULL : &s->pending_periods.all[s->pending_periods.n - 1];
         if (newest != NULL && newest->base == term.base && newest->rate == rate &&
             newest->last == day - 1)
             newest->last = day;
         else if (rate > 0)
-            POOL_APPEND(&s->pool, s->open,
+            POOL_APPEND(&s->pool, s->pending_periods,
                         (&(struct debt_interest_period){term.base, rate, day, day}));
     }
 }
@@ -27,7 +28,7 @@ void debt_steps_add_interest_periods(struct debt_calculation_steps *s,
 void debt_steps_append(struct debt_calculation_steps *s, struct debt_calculation_step step)
 {
     if (s == NULL) return;
-    step.terms = s->open;
-    s->open = (struct debt_interest_periods){0};
+    step.interest_periods = s->pending_periods;
+    s->pending_periods = (struct debt_interest_periods){0};
     if (step.amount != 0) POOL_APPEND(&s->pool, *s, &step);
 }

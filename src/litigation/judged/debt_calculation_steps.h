@@ -16,18 +16,18 @@ struct debt_interest_periods {
 };
 
 enum debt_step_kind {
-    OWED_STEP_LATE_SUM,
-    OWED_STEP_GENERAL,
-    OWED_STEP_DELAY,
-    OWED_STEP_LATE,
-    OWED_STEP_PAYMENT
+    DEBT_STEP_FIXED_LATE_PENALTY,
+    DEBT_STEP_ORDINARY_INTEREST,
+    DEBT_STEP_DELAY_INTEREST,
+    DEBT_STEP_ACCRUED_LATE_PENALTY,
+    DEBT_STEP_PAYMENT
 };
 struct debt_calculation_step {
     enum debt_step_kind          kind;
     /* The amount that the step adds to the debt, or that a payment deducts from it. */
     int64_t                      amount;
     /* The periods of an interest step. Their sum is rounded once. */
-    struct debt_interest_periods terms;
+    struct debt_interest_periods interest_periods;
     int32_t                      day;                  /* the date, if the step is a payment */
     int64_t                      split[OWED_BALANCES]; /* what a payment takes off each balance */
 };
@@ -36,8 +36,9 @@ struct debt_calculation_step {
 struct debt_calculation_steps {
     struct debt_calculation_step *all;
     size_t                        n;
-    struct debt_interest_periods  open; /* the interest periods of the step being calculated */
-    struct pool                   pool;
+    struct debt_interest_periods
+                       pending_periods; /* the interest periods of the step being calculated */
+    struct memory_pool pool;
 };
 void debt_steps_fini(struct debt_calculation_steps *s); /* Use with DEFER. */
 

@@ -12,35 +12,37 @@ static int32_t day_payments_reach_sum(const struct dated_sum *payments, size_t n
     return OWED_NEVER;
 }
 
-static enum instalment_state state_of_instalment(int32_t due, int32_t paid_on, int32_t open_day)
+static enum instalment_state state_of_instalment(int32_t due, int32_t paid_on,
+                                                 int32_t first_unexpired_day)
 {
     if (paid_on <= due) return INSTALMENT_PAID;
     if (paid_on != OWED_NEVER) return INSTALMENT_PAID_LATE;
-    return due < open_day ? INSTALMENT_OVERDUE : INSTALMENT_OPEN;
+    return due < first_unexpired_day ? INSTALMENT_OVERDUE : INSTALMENT_OPEN;
 }
 
 static struct instalment_plan_status mark_plan_fulfilled_or_broken(struct instalment_plan_status s,
                                                                    int32_t paid_on,
-                                                                   int32_t open_day)
+                                                                   int32_t first_unexpired_day)
 {
-    if (s.first_short_day == 0) {
-        s.state = TERMS_KEPT;
+    if (s.first_missed_day == 0) {
+        s.state = INSTALMENT_PLAN_FULFILLED;
         s.since = paid_on;
-    } else if (s.first_short_day < open_day) {
-        s.state = TERMS_BROKEN;
-        s.since = s.first_short_day + 1;
+    } else if (s.first_missed_day < first_unexpired_day) {
+        s.state = INSTALMENT_PLAN_BREACHED;
+        s.since = s.first_missed_day + 1;
     }
     return s;
 }
 
 struct instalment_plan_status instalment_plan_status_on_day(const struct judgment_debt_terms *t,
                                                             const struct dated_sum *payments,
-                                                            size_t n, int32_t open_day,
-                                                            struct instalment_status *each)
+                                                            size_t n, int32_t first_unexpired_day,
+                                                            struct instalment_status *each_status)
 {
-    struct instalment_plan_status s = {.state = TERMS_RUNNING};
+    struct instalment_plan_status s = {.state = INSTALMENT_PLAN_RUNNING};
     int32_t                       paid_on = 0;
-    if (t->instalments_n == 0) return (struct instalment_plan_status){.state = TERMS_NONE};
+    if (t->instalments_n == 0)
+        return (struct instalment_plan_status){.state = INSTALMENT_PLAN_NONE};
     for (; n > 0 && payments->day <= t->deducted_until; n--) payments++;
     for (size_t i = 0; i < n; i++) s.paid += payments[i].amount;
     for (size_t i = 0; i < t->instalments_n; i++) {
@@ -49,14 +51,14 @@ struct instalment_plan_status instalment_plan_status_on_day(const struct judgmen
         paid_on = day_payments_reach_sum(payments, n, s.total);
         const int64_t lacking = s.total > s.paid ? s.total - s.paid : 0;
         const int64_t left = lacking < due.amount ? lacking : due.amount;
-        if (paid_on > due.day && s.first_short_day == 0) s.first_short_day = due.day;
-        if (left > 0 && s.next_place == 0) {
-            s.next_place = i + 1;
-            s.next = (struct dated_sum){due.day, left};
+        if (paid_on > due.day && s.first_missed_day == 0) s.first_missed_day = due.day;
+        if (left > 0 && s.next_number == 0) {
+            s.next_number = i + 1;
+            s.next_instalment = (struct dated_sum){due.day, left};
         }
-        if (each != NULL)
-            each[i] =
-                (struct instalment_status){state_of_instalment(due.day, paid_on, open_day), left};
+        if (each_status != NULL)
+            each_status[i] = (struct instalment_status){
+                state_of_instalment(due.day, paid_on, first_unexpired_day), left};
     }
-    return mark_plan_fulfilled_or_broken(s, paid_on, open_day);
+    return mark_plan_fulfilled_or_broken(s, paid_on, first_unexpired_day);
 }

@@ -17,12 +17,12 @@ struct dated_sums {
     size_t            n;
 };
 
-/* Caches store these values by number, so only append. */
+/* Cached data stores these values as numbers, so add new values only at the end. */
 enum instalment_plan_state {
-    TERMS_NONE, /* there are no instalments */
-    TERMS_RUNNING,
-    TERMS_KEPT,   /* the payments have reached the total, and none was late */
-    TERMS_BROKEN, /* an instalment was not paid in full by its due day */
+    INSTALMENT_PLAN_NONE, /* there are no instalments */
+    INSTALMENT_PLAN_RUNNING,
+    INSTALMENT_PLAN_FULFILLED, /* the payments have reached the total, and none was late */
+    INSTALMENT_PLAN_BREACHED,  /* an instalment was not paid in full by its due day */
 };
 enum instalment_state {
     INSTALMENT_OPEN,
@@ -32,28 +32,28 @@ enum instalment_state {
 };
 struct instalment_status {
     enum instalment_state state;
-    int64_t               left;
+    int64_t               unpaid;
 };
 
 struct instalment_plan_status {
     enum instalment_plan_state state;
-    /* TERMS_KEPT: the day of the payment that reached the total. TERMS_BROKEN: the day after the
-     * first missed instalment. Otherwise 0. */
+    /* INSTALMENT_PLAN_FULFILLED: the day of the payment that reached the total.
+     * INSTALMENT_PLAN_BREACHED: the day after the first missed instalment. Otherwise 0. */
     int32_t                    since;
     int64_t                    total, paid;
     /* The first instalment that is not paid in full: its number from 1, its due day and its unpaid
      * amount. All are 0 once everything is paid. */
-    size_t                     next_place;
-    struct dated_sum           next;
-    int32_t first_short_day; /* the due day of the first instalment not paid on time; 0: none */
+    size_t                     next_number;
+    struct dated_sum           next_instalment;
+    int32_t first_missed_day; /* the due day of the first instalment not paid on time; 0: none */
 };
 
-/* Evaluates the payments against the instalments. Of the terms, only `instalments` and
- * deducted_until are read. The payments must be sorted by day and exclude reversed ones; they go to
- * the earliest instalment first. Instalments before open_day are past due. Pass yesterday as
- * open_day until the nightly batch files are due. Unless `each` is NULL, it receives one element
- * per instalment. */
+/* Compares the payments with the instalments that are due. Payments must be sorted by day and
+ * exclude reversed ones; they go to the earliest instalment first. An unpaid instalment due before
+ * first_unexpired_day is overdue. Pass yesterday as that day while the nightly batch file with
+ * yesterday's repayments is not due yet. Unless `each_status` is NULL, it receives one status per
+ * instalment. */
 struct instalment_plan_status instalment_plan_status_on_day(const struct judgment_debt_terms *t,
                                                             const struct dated_sum *payments,
-                                                            size_t n, int32_t open_day,
-                                                            struct instalment_status *each);
+                                                            size_t n, int32_t first_unexpired_day,
+                                                            struct instalment_status *each_status);

@@ -1,82 +1,85 @@
-/* Calculates what is owed on a given day under a judgment or a court settlement. Amounts are fen,
- * and days are counted since 1970. Pure.
+/* Calculates what is owed on a given day (the query day) under a judgment or a court settlement.
+ * Amounts are fen, and days are counted since 1970. Pure.
  *
- * - General interest runs from the day after counted_until to the day before the query or a
+ * - Ordinary interest runs from the day after counted_until to the day before the query day or a
  *   payment, as in a claim. It accrues only on the principal and on OWED_INTEREST.
- * - Delay interest (加倍部分债务利息) runs from the day after the payment deadline, including the
- *   day of the query. It accrues on overdue principal and costs, never on interest or the court
- *   fee.
- * - A settlement's own penalty (late_penalty) is owed once a payment deadline has been missed.
+ * - Statutory delay interest (加倍部分债务利息) runs from the day after the payment deadline
+ *   through the query day. It accrues on overdue principal and costs, never on interest or the
+ *   court fee.
+ * - A settlement's own penalty is owed once a payment deadline has been missed.
  * - No interest runs from the day on which the debtor's bankruptcy is accepted.
  * - A payment is applied to the balances in the order of enum judgment_debt_component.
- * - Each kind of interest is rounded half up at each payment and on the day of the query. */
+ * - Each kind of interest is rounded half up at each payment and on the query day. */
 #pragma once
-#include "litigation/judged/judgment_rate.h"
+#include "litigation/judged/judgment_interest_rate.h"
 #include "litigation/judged/instalment_plan_status.h"
 
 enum { OWED_BASES_MAX = 60 };
 
-/* The balances of a debt, in the order in which they are paid. OWED_PENALTY is all interest that
- * does not itself bear interest. */
+/* The balances of a debt, in the order in which payments reduce them. OWED_PENALTY holds all
+ * interest on which no compound interest accrues. */
 enum judgment_debt_component {
-    OWED_FEE,
+    OWED_COURT_FEE,
     OWED_COSTS,
     OWED_INTEREST,
     OWED_PENALTY,
-    OWED_DAMAGES, /* 违约金 that the decision awards as a fixed amount */
+    OWED_DAMAGES, /* liquidated damages (违约金) that the decision awards as a fixed amount */
     OWED_PRINCIPAL,
-    OWED_LATE, /* a settlement's penalty for late payment */
-    OWED_DELAY,
+    OWED_LATE_PENALTY, /* a settlement's penalty for late payment */
+    OWED_DELAY_INTEREST,
     OWED_BALANCES
 };
 
 /* A settlement's penalty for late payment. All fields are 0 if it has no such clause. */
-struct late_penalty {
-    int64_t              sum;
+struct late_payment_penalty {
+    int64_t              fixed_amount;
     struct judgment_rate rate;
     /* The penalty rate applies to all unpaid principal from this day. If the day is 0, the rate
      * applies only to overdue principal. */
     int32_t              from;
-    bool                 is_uncounted; /* the clause exists, but nobody has entered its figures */
+    bool                 lacks_figures; /* the clause exists, but nobody has entered its figures */
 };
 
 struct judgment_debt_terms {
-    int64_t              given[OWED_BALANCES];
+    int64_t              awarded[OWED_BALANCES];
     int32_t              counted_until;
     /* Payments up to this day are already deducted from the awarded sums. */
     int32_t              deducted_until;
-    int32_t              bankrupt_on;         /* 0: the debtor is not bankrupt */
-    int64_t              rate, compound_rate; /* annual, in 10⁻¹², at most 200% */
-    struct judgment_rate floating;            /* added to the fixed rate on principal */
-    struct judgment_rate compound_floating;   /* added to the fixed rate on unpaid interest */
-    int32_t interest_until; /* the last day of general interest; 0: it runs until payment */
-    /* The number of interest bases, which are sorted by day. Up to and including a base's day,
-     * interest accrues on its amount instead of the awarded principal. This covers repayments
-     * during the suit and loan notes whose interest starts later. */
+    /* The day the debtor's bankruptcy was accepted; 0: none */
+    int32_t              bankrupt_on;
+    int64_t              rate, compound_rate; /* annual rates in units of 10⁻¹², at most 200% */
+    /* A floating rate that is added to the fixed rate on principal */
+    struct judgment_rate floating;
+    /* A floating rate added to the fixed rate on unpaid interest */
+    struct judgment_rate compound_floating;
+    int32_t interest_until; /* the last day of ordinary interest; 0: it runs until payment */
+    /* The number of entries in `bases`, which are sorted by day. Up to and including an entry's
+     * day, interest accrues on its amount instead of the awarded principal. This allows for
+     * repayments during the suit, and for loan notes whose interest starts later. */
     size_t  bases_n;
-    const struct dated_sum *bases;
-    struct late_penalty     late;
-    int                     day_base;
+    const struct dated_sum     *bases;
+    struct late_payment_penalty late;
+    int                         day_base;
     /* The payment deadline, or OWED_NEVER if the decision is not in force. If there are
-     * instalments, any other value is ignored. */
-    int32_t                 pay_by;
+     * instalments, their due days apply instead of this deadline. */
+    int32_t                     pay_by;
     /* Statutory interest for delayed payment applies. A settlement's own penalty may replace it. */
-    bool                    has_delay;
-    bool                    is_accelerated; /* everything is due once an instalment is missed */
+    bool                        has_delay;
+    bool                        is_accelerated; /* everything is due once an instalment is missed */
     /* The number of instalments, which are sorted by day. The whole debt is due with the last. */
-    size_t                  instalments_n;
-    const struct dated_sum *instalments;
+    size_t                      instalments_n;
+    const struct dated_sum     *instalments;
 };
 
 struct judgment_debt {
-    int64_t left[OWED_BALANCES], total;
-    int64_t due;   /* the overdue part of the total */
-    int64_t daily; /* the interest and penalty that one more day adds to the debt */
+    int64_t balances[OWED_BALANCES], total;
+    int64_t overdue;        /* the overdue part of the total */
+    int64_t daily_increase; /* the interest and penalty that one more day adds to the debt */
     int64_t overpaid;
     int32_t pay_by;  /* the deadline for the whole debt, or for the first unpaid instalment */
     int32_t paid_on; /* the day on which the debt was paid off; OWED_NEVER: not yet */
-    /* a late penalty applies but lacks its figures, so the debt stays open */
-    bool    is_penalty_open;
+    /* A late penalty is owed but its figures were not entered, so the debt cannot count as paid. */
+    bool    lacks_late_penalty_figures;
 };
 /* Deducts a payment from the debt without adding any interest. */
 void judgment_debt_deduct_payment(struct judgment_debt *debt, struct dated_sum payment);

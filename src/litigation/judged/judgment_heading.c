@@ -7,7 +7,7 @@
 #define GAP_MARK "【请补充】"
 enum { HEAD_SIZE = 4096, ORDER_START_RUNES = 30 };
 
-static bool is_among(uint32_t rune, const char *characters)
+static bool is_character_in_set(uint32_t rune, const char *characters)
 {
     const struct bytes all = bytes_str(characters);
     for (size_t at = 0; at < all.n;)
@@ -20,8 +20,8 @@ static uint32_t normalise_width_and_brackets(uint32_t rune)
 {
     uint8_t one[4];
     if (rune >= 0xff01 && rune <= 0xff5e) rune -= 0xfee0;
-    if (is_among(rune, "[〔【﹙﹝")) return '(';
-    if (is_among(rune, "]〕】﹚﹞")) return ')';
+    if (is_character_in_set(rune, "[〔【﹙﹝")) return '(';
+    if (is_character_in_set(rune, "]〕】﹚﹞")) return ')';
     return text_says_something((struct bytes){one, text_put_rune(rune, one)}) ? rune : 0;
 }
 
@@ -38,8 +38,8 @@ static void copy_normalised_text(struct bytes text, char *out, size_t size)
     out[n] = 0;
 }
 
-/* Returns the length of the case number that begins with the bracket at text[0], or 0. A ruling's
- * number may end in a suffix such as 之一, and then differs from the number of its case. */
+/* Returns the length of the case number that begins with the bracket at text[0], or 0. The length
+ * includes a suffix such as 之一 (no. 1), which tells a ruling's number from that of its case. */
 static size_t case_number_length(const char *text)
 {
     static const char digits[] = "0123456789";
@@ -63,7 +63,8 @@ static bool copy_first_case_number(const char *text, char out[PAPER_NUMBER_SIZE]
     return false;
 }
 
-/* A case number below the title is preferred. One above the title counts only if none is below. */
+/* Reads the title and case number of a court document. A case number below the title is preferred
+ * to one above it. */
 struct paper_head judgment_heading_read(struct bytes pages)
 {
     static const char *const body_words[] = {"原告", "被告", "申请人", "上诉人", "本院"};
@@ -91,13 +92,14 @@ bool judgment_heading_has_case_number(const struct paper_head *head, const char 
 }
 
 /* Returns the offset of a character within the judgment's first order, or 0. The offset lies after
- * the introductory phrase 判决如下, because that phrase may be the last line of the page before. */
-static size_t find_first_court_order_offset(struct bytes pages)
+ * the introductory phrase 判决如下 (it is ordered as follows), because that phrase may be the last
+ * line of the page before. */
+static size_t find_offset_of_first_judgment_order(struct bytes pdf_text)
 {
     static const uint32_t lead_in[] = {U'判', U'决', U'如', U'下'};
     size_t                found = 0, matched = 0, left = 0;
-    for (size_t at = 0; at < pages.n;) {
-        const uint32_t rune = text_next_rune(pages, &at);
+    for (size_t at = 0; at < pdf_text.n;) {
+        const uint32_t rune = text_next_rune(pdf_text, &at);
         if (normalise_width_and_brackets(rune) == 0) continue;
         matched = rune == lead_in[matched] ? matched + 1 : rune == lead_in[0];
         if (matched == COUNT_OF(lead_in)) {
@@ -111,12 +113,13 @@ static size_t find_first_court_order_offset(struct bytes pages)
     return found;
 }
 
-/* The position is measured in lines of a full page. The last page may be half empty, so the
- * previous page's line count is used if it is larger. */
+/* Finds the page of the judgment's first order, and how far down that page it is, measured in
+ * lines. The last page may be half empty, so the previous page's line count is used if it is
+ * larger. */
 struct pdf_page_position judgment_first_order_position(struct bytes pages)
 {
     pages.n = text_utf8_front(pages);
-    const size_t order = find_first_court_order_offset(pages);
+    const size_t order = find_offset_of_first_judgment_order(pages);
     size_t       page = 1, above = 0, lines = 0, lines_before = 0;
     if (order == 0) return (struct pdf_page_position){0};
     for (size_t at = 0; at < pages.n && (at < order || pages.p[at] != '\f'); at++) {

@@ -22,5 +22,5 @@ struct pdf_page_position {
     size_t page;    /* the page number, from 1; 0: the position was not found */
     size_t percent; /* how far down the page the position is, in percent of its lines */
 };
-/* Finds the page and height of a judgment's first order, which follows the last 判决如下. */
+/* Finds where a judgment's first order is in its PDF: after the last 判决如下 (it is ordered). */
 struct pdf_page_position judgment_first_order_position(struct bytes pages);

@@ -2,10 +2,11 @@
  * missing fields, and supplementary agreements (补充协议). */
 #include <stdlib.h>
 
-#include "litigation/loan/loan_calculation.h"
+#include "litigation/loan/loan_calculation_state.h"
 #include "litigation/suit_field_schema.h"
 
-/* A later contract record is a supplementary agreement only if one of these terms differs. */
+/* The contract terms that are compared. A later contract record counts as a supplementary agreement
+ * only if one of them differs. */
 static const struct {
     enum loan_field field;
     const char     *label, *unit;
@@ -17,7 +18,7 @@ static const struct {
 
 static const struct {
     enum loan_field field;
-    const char     *words[3];
+    const char     *values[3];
 } choices[] = {{LOAN_REST_DAYS, {"顺延", "仅到期日顺延", "不顺延"}},
                {LOAN_ALLOCATION, {"费用利息本金", "先本后息", "逾期90天后先本后息"}},
                {LOAN_COMPOUND_RULE, {"计收", "不计收"}}};
@@ -27,59 +28,61 @@ const char loan_settings_hint[] =
     "allocation 是费用利息本金、先本后息或逾期90天后先本后息，compound_rule 是计收或不计收，"
     "day_base 是 360 或 365";
 
-bool loan_contract_default_is_valid(struct loan_field_name_and_value setting)
+bool loan_contract_fallback_value_is_valid(struct loan_field_name_and_value setting)
 {
     const enum loan_field field = loan_field_from_name(LOAN_KIND_CONTRACT, setting.name);
     int64_t               number = 0;
-    if ((loan_kinds[LOAN_KIND_CONTRACT].optional & LOAN_FIELD_BIT(field)) == 0) return false;
+    if ((loan_kinds[LOAN_KIND_CONTRACT].optional_fields & LOAN_FIELD_BIT(field)) == 0) return false;
     if (setting.value.n == 0) return true;
     for (size_t i = 0; i < COUNT_OF(choices); i++) {
-        const char *const *words = choices[i].words;
+        const char *const *values = choices[i].values;
         if (choices[i].field != field) continue;
-        for (size_t k = 0; k < COUNT_OF(choices[i].words) && words[k] != NULL; k++)
-            if (bytes_eq(setting.value, bytes_str(words[k]))) return true;
+        for (size_t k = 0; k < COUNT_OF(choices[i].values) && values[k] != NULL; k++)
+            if (bytes_eq(setting.value, bytes_str(values[k]))) return true;
         return false;
     }
     return loan_field_decode(field, setting.value, &number);
 }
 
-static void fill_contract_from_defaults(struct loan_calculation *c)
+static void fill_contract_from_fallbacks(struct loan_calculation *c)
 {
-    for (size_t i = 0; i < c->question->settings_n; i++) {
-        const struct loan_field_name_and_value setting = c->question->settings[i];
+    for (size_t i = 0; i < c->input->settings_n; i++) {
+        const struct loan_field_name_and_value setting = c->input->settings[i];
         const enum loan_field field = loan_field_from_name(LOAN_KIND_CONTRACT, setting.name);
-        if (loan_contract_default_is_valid(setting) && !loan_entry_has_field(&c->contract, field))
+        if (loan_contract_fallback_value_is_valid(setting) &&
+            !loan_entry_has_field(&c->contract, field))
             (void)loan_entry_set_field(&c->contract, field, setting.value);
     }
 }
 
-/* --- later records of the contract ------------------------------------------------------------ */
+/* --- applying later contract records, such as supplementary agreements ------------------------ */
 
 static bool are_equal_when_normalised(struct loan_calculation *c, struct bytes a, struct bytes b)
 {
-    return bytes_eq(a, b) || bytes_eq(loan_normalise_number(c, a), loan_normalise_number(c, b));
+    return bytes_eq(a, b) ||
+           bytes_eq(loan_normalise_document_number(c, a), loan_normalise_document_number(c, b));
 }
 
-static bool contract_field_has_number(struct loan_calculation *c, enum loan_field field,
-                                      struct bytes number)
+static bool contract_field_equals_id_number(struct loan_calculation *c, enum loan_field field,
+                                            struct bytes id_number)
 {
-    return number.n > 0 &&
-           are_equal_when_normalised(c, loan_entry_text(&c->contract, field), number);
+    return id_number.n > 0 &&
+           are_equal_when_normalised(c, loan_entry_text(&c->contract, field), id_number);
 }
 
-static bool has_borrower_namesake(struct loan_calculation *c)
+static bool other_party_shares_borrower_name(struct loan_calculation *c)
 {
-    const struct parsed_loan_record_list *parties = &c->of[LOAN_KIND_PARTY];
+    const struct parsed_loan_record_list *parties = &c->entries_by_kind[LOAN_KIND_PARTY];
     const struct bytes borrower = loan_entry_text(&c->contract, LOAN_BORROWER_NAME);
     for (size_t i = 0; i < parties->n; i++) {
         const struct loan_entry *e = parties->list[i];
         const struct bytes       id = loan_entry_text(e, LOAN_ID_NUMBER);
         const struct bytes       code = loan_entry_text(e, LOAN_CREDIT_CODE);
-        if (word_list_contains(BYTES_LIT("共同借款人 保证人 抵押人 出质人"),
-                               loan_entry_text(e, LOAN_ROLE)) &&
+        if (spaced_list_contains_word(BYTES_LIT("共同借款人 保证人 抵押人 出质人"),
+                                      loan_entry_text(e, LOAN_ROLE)) &&
             are_equal_when_normalised(c, loan_entry_text(e, LOAN_NAME), borrower) &&
-            id.n + code.n > 0 && !contract_field_has_number(c, LOAN_BORROWER_ID_NUMBER, id) &&
-            !contract_field_has_number(c, LOAN_BORROWER_CREDIT_CODE, code))
+            id.n + code.n > 0 && !contract_field_equals_id_number(c, LOAN_BORROWER_ID_NUMBER, id) &&
+            !contract_field_equals_id_number(c, LOAN_BORROWER_CREDIT_CODE, code))
             return true;
     }
     return false;
@@ -92,22 +95,23 @@ bool loan_record_is_about_borrower(struct loan_calculation *c, const struct loan
     const struct bytes name = loan_entry_text(e, LOAN_PARTY_NAME);
     const struct bytes number = loan_entry_text(e, LOAN_PARTY_NUMBER);
     const struct bytes borrower = loan_entry_text(&c->contract, LOAN_BORROWER_NAME);
-    const bool         has_code = contract_field_has_number(c, LOAN_BORROWER_CREDIT_CODE, number);
-    const bool         has_id = contract_field_has_number(c, LOAN_BORROWER_ID_NUMBER, number);
+    const bool has_code = contract_field_equals_id_number(c, LOAN_BORROWER_CREDIT_CODE, number);
+    const bool has_id = contract_field_equals_id_number(c, LOAN_BORROWER_ID_NUMBER, number);
     if (name.n == 0)
         return number.n == 0 || has_code ||
                (has_id && !loan_entry_has_field(&c->contract, LOAN_BORROWER_CREDIT_CODE));
     return borrower.n > 0 && are_equal_when_normalised(c, name, borrower) &&
-           (has_code || has_id || !has_borrower_namesake(c));
+           (has_code || has_id || !other_party_shares_borrower_name(c));
 }
 
-static bool names_different_borrower(struct loan_calculation *c, const struct loan_entry *e)
+static bool record_names_different_borrower(struct loan_calculation *c, const struct loan_entry *e)
 {
     static const enum loan_field numbers[] = {LOAN_BORROWER_ID_NUMBER, LOAN_BORROWER_CREDIT_CODE};
     for (size_t i = 0; i < COUNT_OF(numbers); i++) {
-        const struct bytes ours = loan_entry_text(&c->contract, numbers[i]);
+        const struct bytes in_contract = loan_entry_text(&c->contract, numbers[i]);
         const struct bytes its = loan_entry_text(e, numbers[i]);
-        if (ours.n > 0 && its.n > 0 && !are_equal_when_normalised(c, ours, its)) return true;
+        if (in_contract.n > 0 && its.n > 0 && !are_equal_when_normalised(c, in_contract, its))
+            return true;
     }
     return false;
 }
@@ -118,7 +122,7 @@ static bool record_changes_contract_term(const struct loan_entry *in_force,
     if (!loan_entry_has_field(e, field)) return false;
     if (field == LOAN_REPAYMENT_METHOD || !loan_entry_has_field(in_force, field))
         return !bytes_eq(loan_entry_text(e, field), loan_entry_text(in_force, field));
-    return loan_entry_number(e, field) != loan_entry_number(in_force, field);
+    return loan_entry_numeric_value(e, field) != loan_entry_numeric_value(in_force, field);
 }
 
 /* Appends the terms that `e` changes, such as "年利率3.45%、到期日2027-03-15", or nothing. */
@@ -140,9 +144,9 @@ static void apply_supplementary_agreement(struct loan_calculation *c, const stru
     const int32_t end = loan_entry_day(&c->contract, LOAN_TERM_END);
     if (record_changes_contract_term(&c->contract, e, LOAN_RATE))
         c->changes[c->changes_n++] = (struct loan_rate_change){e, start > e->day ? start : e->day};
-    if (loan_entry_day(e, LOAN_TERM_END) > end) c->put_off[c->put_off_n++] = end;
+    if (loan_entry_day(e, LOAN_TERM_END) > end) c->postponed_ends[c->postponed_ends_n++] = end;
     if (loan_entry_has_field(e, LOAN_PENALTY_RATE))
-        c->penalty_upon = loan_entry_number(e, LOAN_RATE);
+        c->penalty_base_rate = loan_entry_numeric_value(e, LOAN_RATE);
     for (enum loan_field field = 0; field < LOAN_FIELDS_N; field++)
         if (loan_entry_has_field(e, field))
             (void)loan_entry_set_field(&c->contract, field, loan_entry_text(e, field));
@@ -150,7 +154,7 @@ static void apply_supplementary_agreement(struct loan_calculation *c, const stru
 
 static void apply_later_contract_record(struct loan_calculation *c, struct loan_entry *e)
 {
-    if (names_different_borrower(c, e)) {
+    if (record_names_different_borrower(c, e)) {
         e->use = LOAN_USE_CONTRADICTS;
         LOAN_REPORT(c, BORROWER, .record = e);
         return;
@@ -158,11 +162,11 @@ static void apply_later_contract_record(struct loan_calculation *c, struct loan_
     const struct bytes changes =
         loan_move_scratch_text_to_arena(c, describe_changed_terms(&c->contract, e, c->scratch));
     if (changes.n == 0) {
-        e->use = LOAN_USE_REPEATED;
+        e->use = LOAN_USE_DUPLICATE;
         LOAN_REPORT(c, SAME_CONTRACT, .record = e);
         return;
     }
-    LOAN_REPORT(c, SUPPLEMENT, .record = e, .fill = {changes});
+    LOAN_REPORT(c, SUPPLEMENT, .record = e, .message_args = {changes});
     apply_supplementary_agreement(c, e);
 }
 
@@ -175,18 +179,18 @@ static int compare_rate_changes_by_day(const void *a, const void *b)
 
 enum gz_err loan_read_contract(struct loan_calculation *c)
 {
-    const struct parsed_loan_record_list *contracts = &c->of[LOAN_KIND_CONTRACT];
-    const struct parsed_loan_record_list *rates = &c->of[LOAN_KIND_RATE];
+    const struct parsed_loan_record_list *contracts = &c->entries_by_kind[LOAN_KIND_CONTRACT];
+    const struct parsed_loan_record_list *rates = &c->entries_by_kind[LOAN_KIND_RATE];
     if (contracts->n == 0) {
         LOAN_REPORT(c, NO_CONTRACT, 0);
         return GZ_OK;
     }
     c->changes = arena_array(c->arena, contracts->n + rates->n, sizeof *c->changes);
-    c->put_off = arena_array(c->arena, contracts->n, sizeof *c->put_off);
-    if (c->changes == NULL || c->put_off == NULL) return GZ_MEMORY;
+    c->postponed_ends = arena_array(c->arena, contracts->n, sizeof *c->postponed_ends);
+    if (c->changes == NULL || c->postponed_ends == NULL) return GZ_MEMORY;
     TRY(loan_entry_copy(contracts->list[0], c->arena, &c->contract));
-    c->penalty_upon = loan_entry_number(&c->contract, LOAN_RATE);
-    fill_contract_from_defaults(c);
+    c->penalty_base_rate = loan_entry_numeric_value(&c->contract, LOAN_RATE);
+    fill_contract_from_fallbacks(c);
     for (size_t i = 1; i < contracts->n; i++) apply_later_contract_record(c, contracts->list[i]);
     for (size_t i = 0; i < rates->n; i++)
         c->changes[c->changes_n++] =

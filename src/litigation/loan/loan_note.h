@@ -1,14 +1,14 @@
-/* A loan note (借据) as derived from its records. Days are counted since 1970-01-01, money is in
- * fen, and rates are in ppm. Capital letters in brackets are symbols of docs/dev/claims.md.
- * Pure. */
+/* A loan note (借据) as derived from its records (docs/dev/claims.md). Days are counted since
+ * 1970-01-01, money is in fen, and rates are in ppm. Pure. */
 #pragma once
 #include "litigation/claim_input.h"
 #include "litigation/value_timeline.h"
-#include "litigation/loan/loan_entry.h"
+#include "litigation/loan/parsed_loan_record.h"
 
 enum {
     LOAN_NEVER = INT32_MAX, /* no such day */
-    LOAN_LITTLE_FEN = 100,  /* the tolerance for another system's rounding */
+    /* The difference, in fen, that is tolerated as another system's rounding */
+    LOAN_LITTLE_FEN = 100,
 };
 
 struct loan_sums {
@@ -19,22 +19,22 @@ struct loan_sums {
  * above zero. */
 struct loan_instalment {
     int32_t due;
-    int64_t principal, interest; /* as planned */
-    bool    was_early; /* the row stands for principal that was repaid early, before a new plan */
-    int32_t moved;     /* the due day after adding grace days and skipping rest days */
-    int64_t interest_due; /* the calculated interest for the period */
+    int64_t principal, interest; /* the amounts that the repayment plan states */
+    bool is_early_repayment; /* this is principal that was repaid early, before a new plan began */
+    int32_t adjusted_due;    /* the due day after adding grace days and skipping rest days */
+    int64_t interest_due;    /* the calculated interest for the period */
 };
 struct loan_repayment_plan {
     int32_t                 day;
-    /* The highest input index among the plan's records, to order plans. */
-    size_t                  last_place;
+    /* The highest input index among the plan's records. It orders plans that have the same day. */
+    size_t                  last_record_index;
     size_t                  n;
     /* The instalments, sorted by day. A replacement plan keeps only those due after its own
      * date. */
     struct loan_instalment *rows;
-    size_t                  starts_n;
+    size_t                  interest_start_days_n;
     /* the possible start days of the plan's first interest period */
-    int32_t                *starts;
+    int32_t                *interest_start_days;
 };
 
 /* The bank's own balances and our calculated ones, as of the same day. */
@@ -44,49 +44,50 @@ struct bank_balance_comparison {
     int32_t                  as_of;
     int64_t                  principal, our_principal;
     bool                     has_interest;
-    /* The bank's and our unpaid interest, with penalty and compound interest if the bank states
-     * them. */
+    /* The unpaid interest as the bank states it and as calculated. Penalty and compound interest
+     * are included if the bank states them. */
     int64_t                  interest, our_interest;
 };
 
 struct loan_note {
     const struct loan_entry *drawdown;
-    /* The loan note's number as recorded (`no`); without differences of case, width or punctuation
-     * (`folded`); and also without leading zeros (`parts`). */
-    struct bytes             no, folded, parts;
+    /* The loan note's number in three forms: as recorded; normalised for case, width and
+     * punctuation; and normalised with leading zeros removed too. */
+    struct bytes             no, normalised_no, loose_no;
     int64_t                  drawn;
     int32_t                  drawn_on;
 
     size_t                    payments_n;
     const struct loan_entry **payments; /* the repayments that count, sorted by day */
-    struct value_timeline     repaid;   /* the principal repaid up to each day (R) */
+    struct value_timeline     repaid;   /* the principal repaid up to each day */
 
     size_t                      plans_n, rows_n;
     struct loan_repayment_plan *plans;
-    struct loan_instalment     *rows; /* the merged plan, by day; the last row is on the maturity */
-    /* The maturity as planned (M), and after adding grace days and skipping rest days (M′). */
+    /* The merged repayment plan, sorted by day; the last row is due at maturity */
+    struct loan_instalment     *rows;
+    /* The maturity as planned, and after adding grace days and skipping rest days. */
     int32_t                     maturity, moved_maturity;
-    /* For each day: the principal that is neither due nor repaid (U), and the interest rate. */
-    struct value_timeline       bearing, rates;
+    /* For each day: the principal that is neither due nor repaid, and the interest rate. */
+    struct value_timeline       bearing_principal, rates;
     int                         day_base;
     bool                        by_months;
 
-    /* The delivered acceleration notice (`call`) and the latest delivered reminder; NULL: none. */
-    const struct loan_entry *call, *reminder;
-    int32_t                  called_on;     /* the acceleration date (A) */
-    int32_t                  overdue_since; /* the default date (F) */
+    /* The delivered acceleration notice and the latest delivered reminder; NULL: none. */
+    const struct loan_entry *acceleration, *reminder;
+    int32_t                  accelerated_on; /* the day on which the note was accelerated */
+    int32_t                  overdue_since;  /* the day on which the loan note fell into default */
     int32_t                  written_off_on;
     bool                     is_sold; /* assigned to another creditor, and not assigned back */
 
-    bool              is_sued;
-    /* The claim calculation's input. Like `claimed`, instalments_n and `box`, it is valid only if
-     * the note is to be sued on. */
-    struct claim_note asked;
-    struct loan_sums  claimed;
+    bool                   is_sued;
+    /* The input for calculating this note's claim. This field, `claimed`, instalments_n and
+     * repayment_method are valid only if the note is to be sued on. */
+    struct claim_loan_note claim_input;
+    struct loan_sums       claimed;
     /* The number of instalments in the claim's schedule, including those not yet due. */
-    size_t            instalments_n;
-    struct bytes      box; /* the repayment method, in the wording of the court's form */
-    struct bank_balance_comparison books;
+    size_t                 instalments_n;
+    struct bytes repayment_method; /* the repayment method, in the wording of the court's form */
+    struct bank_balance_comparison bank_balances;
 };
 
 static inline int64_t loan_sums_total(struct loan_sums s)
@@ -96,7 +97,8 @@ static inline int64_t loan_sums_total(struct loan_sums s)
 /* Whether the note's newest repayment has the bank's own balance, which was compared with ours. */
 static inline bool last_repayment_states_balance(const struct loan_note *n)
 {
-    return n->books.repayment != NULL && n->books.repayment == n->payments[n->payments_n - 1];
+    return n->bank_balances.repayment != NULL &&
+           n->bank_balances.repayment == n->payments[n->payments_n - 1];
 }
 /* Returns a repayment record's principal, interest, penalty interest and compound interest. */
 struct loan_sums loan_sums_of_repayment(const struct loan_entry *repayment);

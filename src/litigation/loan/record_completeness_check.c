@@ -4,10 +4,11 @@
 
 #include "base/heap_cleanup.h"
 
-/* --- the matters of the suit ------------------------------------------------------------------ */
+/* --- finding the groups of loan records that belong to a suit --------------------------------- */
 
-/* Returns the index of the record group (matter) with this handle, or m->n if it is not listed. */
-static size_t find_matter(const struct loan_record_groups *m, struct bytes handle)
+/* Returns the index of the group of loan records whose ID is `handle`, or m->n if it is not
+ * listed. */
+static size_t find_record_group_index(const struct loan_record_groups *m, struct bytes handle)
 {
     size_t i = 0;
     while (i < m->n &&
@@ -18,10 +19,10 @@ static size_t find_matter(const struct loan_record_groups *m, struct bytes handl
 
 bool loan_record_groups_contain(const struct loan_record_groups *m, struct bytes handle)
 {
-    return find_matter(m, handle) < m->n;
+    return find_record_group_index(m, handle) < m->n;
 }
 
-static void add_matter(struct loan_record_groups *m, struct bytes handle, bool is_in_evidence)
+static void add_record_group(struct loan_record_groups *m, struct bytes handle, bool is_in_evidence)
 {
     if (m->n == CHAIN_MATTERS_MAX || handle.n != ENTRY_MATTER_SIZE ||
         loan_record_groups_contain(m, handle))
@@ -30,122 +31,132 @@ static void add_matter(struct loan_record_groups *m, struct bytes handle, bool i
     memcpy(m->all[m->n++].handle, handle.p, handle.n);
 }
 
-static bool tally_includes_record_group(const struct loan_record_at_court *tally,
-                                        const struct loan_record_group    *m)
+static bool last_records_list_covers_group(const struct loan_record_at_court *last_records_list,
+                                           const struct loan_record_group    *group)
 {
-    struct group_last_record named;
-    for (struct bytes rest = tally->matters; group_last_record_decode(&rest, &named) == GZ_OK;)
-        if (strcmp(named.handle, m->handle) == 0) return true;
-    return bytes_eq(tally->matter, bytes_str(m->handle));
+    struct record_group_newest_record named;
+    for (struct bytes rest = last_records_list->listed_groups;
+         record_group_newest_record_decode(&rest, &named) == GZ_OK;)
+        if (strcmp(named.group_id, group->handle) == 0) return true;
+    return bytes_eq(last_records_list->group_handle, bytes_str(group->handle));
 }
 
-static void add_groups_listed_in_tally(struct loan_record_groups         *m,
-                                       const struct loan_record_at_court *tally)
+static void add_groups_from_last_records_list(struct loan_record_groups         *groups,
+                                              const struct loan_record_at_court *last_records_list)
 {
-    struct group_last_record named;
-    bool                     is_of_suit = false;
-    for (size_t i = 0; i < m->n && m->all[i].is_in_evidence && !is_of_suit; i++)
-        is_of_suit = tally_includes_record_group(tally, &m->all[i]);
+    struct record_group_newest_record named;
+    bool                              is_of_suit = false;
+    for (size_t i = 0; i < groups->n && groups->all[i].is_in_evidence && !is_of_suit; i++)
+        is_of_suit = last_records_list_covers_group(last_records_list, &groups->all[i]);
     if (!is_of_suit) return;
-    add_matter(m, tally->matter, false);
-    for (struct bytes rest = tally->matters; group_last_record_decode(&rest, &named) == GZ_OK;)
-        add_matter(m, bytes_str(named.handle), false);
+    add_record_group(groups, last_records_list->group_handle, false);
+    for (struct bytes rest = last_records_list->listed_groups;
+         record_group_newest_record_decode(&rest, &named) == GZ_OK;)
+        add_record_group(groups, bytes_str(named.group_id), false);
 }
 
-void loan_record_groups_of_suit(const struct loan_record_at_court *links, size_t n,
+void loan_record_groups_of_suit(const struct loan_record_at_court *records, size_t n,
                                 struct loan_record_groups *out)
 {
     bool has_contract = false;
     out->n = 0;
-    for (const struct loan_record_at_court *l = links; l < links + n; l++) {
-        if (l->role == LINK_COUNTED && l->is_evidence) add_matter(out, l->matter, true);
+    for (const struct loan_record_at_court *l = records; l < records + n; l++) {
+        if (l->role == COURT_RECORD_AFFECTS_CLAIM && l->is_evidence)
+            add_record_group(out, l->group_handle, true);
         has_contract |= l->kind == LOAN_KIND_CONTRACT && l->is_evidence;
     }
     if (!has_contract) out->n = 0;
-    for (const struct loan_record_at_court *l = links; l < links + n; l++)
-        if (l->role == LINK_TALLY) add_groups_listed_in_tally(out, l);
+    for (const struct loan_record_at_court *l = records; l < records + n; l++)
+        if (l->role == COURT_RECORD_LAST_RECORDS_LIST) add_groups_from_last_records_list(out, l);
 }
 
-/* --- the entries in order --------------------------------------------------------------------- */
+/* --- sorting the suit's records --------------------------------------------------------------- */
 
 struct record_with_group_number {
-    /* 0: the loan's main record group; else the number of a joined group. */
-    size_t                             joined;
-    const struct loan_record_at_court *link;
+    /* A loan's records may be split over several groups. This is 0 for the main group; the others
+     * are numbered from 1. */
+    size_t                             group_number;
+    const struct loan_record_at_court *record;
 };
 struct completeness_check_state {
-    const struct completeness_check_input *q;
-    struct loan_record_groups             *matters;
-    /* The bank's newest delivered list of last records (tally); NULL: there is none. */
-    const struct loan_record_at_court     *tally;
-    size_t                                 head; /* the index of the loan's main record group */
-    size_t                                 n;
-    /* The suit's records, sorted by group and sequence number. */
-    struct record_with_group_number       *placed;
-    struct record_completeness            *out;
+    const struct completeness_check_input *input;
+    struct loan_record_groups             *groups;
+    /* The newest record in which the bank lists the last record of each group (tally), among those
+     * delivered to the court; NULL if there is none. */
+    const struct loan_record_at_court     *last_records_list;
+    size_t main_group_index; /* the index of the loan's main record group */
+    size_t n;
+    /* The suit's records, sorted by record group and sequence number. */
+    struct record_with_group_number  *sorted_records;
+    struct loan_records_completeness *out;
 };
 
-static size_t record_group_number_at_index(const struct completeness_check_state *c,
-                                           size_t                                 position)
+static size_t reported_number_of_record_group(const struct completeness_check_state *c,
+                                              size_t                                 index)
 {
-    return position == c->head ? 0 : position + (position < c->head);
+    return index == c->main_group_index ? 0 : index + (index < c->main_group_index);
 }
 
-static int compare_group_and_sequence(size_t joined, uint64_t seq,
-                                      const struct record_with_group_number *p)
+static int compare_position_with_record(size_t group_number, uint64_t seq,
+                                        const struct record_with_group_number *record)
 {
-    if (joined != p->joined) return joined < p->joined ? -1 : 1;
-    return (seq > p->link->item.seq) - (seq < p->link->item.seq);
+    if (group_number != record->group_number) return group_number < record->group_number ? -1 : 1;
+    return (seq > record->record->item.seq) - (seq < record->record->item.seq);
 }
 
 static int compare_records_by_group_seq(const void *a, const void *b)
 {
     const struct record_with_group_number *x = a;
-    return compare_group_and_sequence(x->joined, x->link->item.seq, b);
+    return compare_position_with_record(x->group_number, x->record->item.seq, b);
 }
 
 static void sort_suit_records_by_group(struct completeness_check_state *c)
 {
-    const struct loan_record_at_court *end = c->q->links + c->q->links_n;
-    for (const struct loan_record_at_court *l = c->q->links; l < end; l++)
-        if (l->role == LINK_TALLY && l->is_delivered && l->proven_on.year != 0 &&
-            loan_record_groups_contain(c->matters, l->matter))
-            c->tally = l;
-    if (c->tally != NULL) c->head = find_matter(c->matters, c->tally->matter);
-    for (const struct loan_record_at_court *l = c->q->links; l < end; l++) {
-        const size_t position = find_matter(c->matters, l->matter);
-        if (position < c->matters->n)
-            c->placed[c->n++] =
-                (struct record_with_group_number){record_group_number_at_index(c, position), l};
+    const struct loan_record_at_court *end = c->input->records + c->input->records_n;
+    for (const struct loan_record_at_court *l = c->input->records; l < end; l++)
+        if (l->role == COURT_RECORD_LAST_RECORDS_LIST && l->is_delivered &&
+            l->proven_on.year != 0 && loan_record_groups_contain(c->groups, l->group_handle))
+            c->last_records_list = l;
+    if (c->last_records_list != NULL)
+        c->main_group_index =
+            find_record_group_index(c->groups, c->last_records_list->group_handle);
+    for (const struct loan_record_at_court *l = c->input->records; l < end; l++) {
+        const size_t position = find_record_group_index(c->groups, l->group_handle);
+        if (position < c->groups->n)
+            c->sorted_records[c->n++] =
+                (struct record_with_group_number){reported_number_of_record_group(c, position), l};
     }
-    qsort(c->placed, c->n, sizeof *c->placed, compare_records_by_group_seq);
+    qsort(c->sorted_records, c->n, sizeof *c->sorted_records, compare_records_by_group_seq);
 }
 
-/* Returns the index in c->placed of the first record at or after number `seq` of group `joined`. */
-static size_t first_record_at_or_after(const struct completeness_check_state *c, size_t joined,
-                                       uint64_t seq)
+/* Returns the index in the sorted records of the first record at or after sequence number `seq` in
+ * the given record group. */
+static size_t first_record_at_or_after(const struct completeness_check_state *c,
+                                       size_t group_number, uint64_t seq)
 {
     size_t low = 0;
     for (size_t high = c->n; low < high;) {
         const size_t middle = low + (high - low) / 2;
-        if (compare_group_and_sequence(joined, seq, &c->placed[middle]) > 0) low = middle + 1;
+        if (compare_position_with_record(group_number, seq, &c->sorted_records[middle]) > 0)
+            low = middle + 1;
         else high = middle;
     }
     return low;
 }
 
-static void count_delivered_without_gap(const struct completeness_check_state *c)
+static void find_end_of_gapless_delivery_per_group(const struct completeness_check_state *c)
 {
-    for (size_t m = 0; m < c->matters->n; m++) {
-        const size_t joined = record_group_number_at_index(c, m);
-        uint64_t    *last = &c->matters->all[m].delivered;
+    for (size_t m = 0; m < c->groups->n; m++) {
+        const size_t joined = reported_number_of_record_group(c, m);
+        uint64_t    *last = &c->groups->all[m].delivered_until_seq;
         for (size_t i = first_record_at_or_after(c, joined, 0);
-             i < c->n && c->placed[i].joined == joined; i++)
-            *last += c->placed[i].link->is_delivered && c->placed[i].link->item.seq == *last + 1;
+             i < c->n && c->sorted_records[i].group_number == joined; i++)
+            *last += c->sorted_records[i].record->is_delivered &&
+                     c->sorted_records[i].record->item.seq == *last + 1;
     }
 }
 
-/* --- contradictions --------------------------------------------------------------------------- */
+/* --- detecting records that conflict with each other ------------------------------------------ */
 
 static void set_flag_if_records_conflict(void *has_conflict, const struct set_finding *f)
 {
@@ -154,215 +165,237 @@ static void set_flag_if_records_conflict(void *has_conflict, const struct set_fi
 
 static enum gz_err detect_conflicting_records(const struct completeness_check_state *c, bool *out)
 {
-    DEFER(free_owned) struct set_item *items = calloc(c->n + 1, sizeof *items);
+    DEFER(free_pointer_at) struct set_item *items = calloc(c->n + 1, sizeof *items);
     if (items == NULL) return GZ_MEMORY;
-    for (size_t i = 0; i < c->n; i++) items[i] = c->placed[i].link->item;
+    for (size_t i = 0; i < c->n; i++) items[i] = c->sorted_records[i].record->item;
     set_compare(items, c->n, set_flag_if_records_conflict, out);
     return GZ_OK;
 }
 
-/* --- missing and withheld entries ------------------------------------------------------------- */
+/* --- finding records that are missing or hide required fields --------------------------------- */
 
 /* Adds a range of record numbers to the result. Ranges must be added in ascending order. */
-static void add_record_number_range(struct record_completeness *s, struct record_number_range span)
+static void add_record_number_range(struct loan_records_completeness *s,
+                                    struct record_number_range        span)
 {
-    struct record_number_range *last = s->spans_n == 0 ? NULL : &s->spans[s->spans_n - 1];
-    s->numbers_n += span.to - span.from + 1;
-    if (last != NULL && last->joined == span.joined && last->to + 1 == span.from)
+    struct record_number_range *last =
+        s->ranges_n == 0 ? NULL : &s->affected_ranges[s->ranges_n - 1];
+    s->records_in_ranges_n += span.to - span.from + 1;
+    if (last != NULL && last->group_number == span.group_number && last->to + 1 == span.from)
         last->to = span.to;
-    else if (s->spans_n < CHAIN_SPANS_MAX) s->spans[s->spans_n++] = span;
+    else if (s->ranges_n < CHAIN_SPANS_MAX) s->affected_ranges[s->ranges_n++] = span;
 }
 
-/* What the bank's lists of last records (tallies) say about one record group. */
-struct declared_last_record {
-    uint64_t last;     /* the highest record number that any tally names */
-    uint64_t replaced; /* a number whose record at the court differs from the one a tally names */
+/* What the bank has declared to be the last record in one group of a loan's records. */
+struct last_record_declared_by_bank {
+    uint64_t last_seq; /* the highest record number that the bank has declared */
+    /* The sequence number of a record whose hash at the court differs from the one that the bank
+     * lists */
+    uint64_t mismatched_seq;
 };
 
-static void collect_declared_last_records(const struct completeness_check_state *c,
-                                          const struct loan_record_at_court     *tally,
-                                          struct declared_last_record           *ends)
+static void collect_last_records_declared_by_bank(
+    const struct completeness_check_state *c, const struct loan_record_at_court *last_records_list,
+    struct last_record_declared_by_bank *last_record_by_group)
 {
-    struct group_last_record named;
-    for (struct bytes rest = tally->matters; group_last_record_decode(&rest, &named) == GZ_OK;) {
-        const size_t position = find_matter(c->matters, bytes_str(named.handle));
-        if (position == c->matters->n) continue;
-        const size_t joined = record_group_number_at_index(c, position),
+    struct record_group_newest_record named;
+    for (struct bytes rest = last_records_list->listed_groups;
+         record_group_newest_record_decode(&rest, &named) == GZ_OK;) {
+        const size_t position = find_record_group_index(c->groups, bytes_str(named.group_id));
+        if (position == c->groups->n) continue;
+        const size_t joined = reported_number_of_record_group(c, position),
                      at = first_record_at_or_after(c, joined, named.seq);
-        if (named.seq > ends[joined].last) ends[joined].last = named.seq;
-        if (at < c->n && compare_group_and_sequence(joined, named.seq, &c->placed[at]) == 0 &&
-            !hash_eq(c->placed[at].link->item.fingerprint, named.fingerprint))
-            ends[joined].replaced = named.seq;
+        if (named.seq > last_record_by_group[joined].last_seq)
+            last_record_by_group[joined].last_seq = named.seq;
+        if (at < c->n &&
+            compare_position_with_record(joined, named.seq, &c->sorted_records[at]) == 0 &&
+            !hash_eq(c->sorted_records[at].record->item.fingerprint, named.fingerprint))
+            last_record_by_group[joined].mismatched_seq = named.seq;
     }
 }
 
-/* Lists the missing record numbers. Comparing certificates cannot reveal that a joined group's last
+/* Lists the missing record numbers. Gaps in the sequence cannot reveal that a record group's last
  * records are missing, so the bank's lists of last records (tallies) are used too. */
 static void list_missing_record_numbers(const struct completeness_check_state *c)
 {
-    struct declared_last_record ends[CHAIN_MATTERS_MAX] = {0};
-    size_t                      i = 0;
+    struct last_record_declared_by_bank ends[CHAIN_MATTERS_MAX] = {0};
+    size_t                              i = 0;
     for (size_t k = 0; k < c->n; k++)
-        if (c->placed[k].link->role == LINK_TALLY)
-            collect_declared_last_records(c, c->placed[k].link, ends);
-    for (size_t joined = 0; joined < c->matters->n; joined++) {
+        if (c->sorted_records[k].record->role == COURT_RECORD_LAST_RECORDS_LIST)
+            collect_last_records_declared_by_bank(c, c->sorted_records[k].record, ends);
+    for (size_t joined = 0; joined < c->groups->n; joined++) {
         uint64_t next = 1;
-        for (; i < c->n && c->placed[i].joined == joined; i++) {
-            const uint64_t seq = c->placed[i].link->item.seq;
-            if (seq == ends[joined].replaced) continue;
+        for (; i < c->n && c->sorted_records[i].group_number == joined; i++) {
+            const uint64_t seq = c->sorted_records[i].record->item.seq;
+            if (seq == ends[joined].mismatched_seq) continue;
             if (seq > next)
                 add_record_number_range(c->out,
                                         (struct record_number_range){joined, next, seq - 1});
             next = seq + 1;
         }
-        if (ends[joined].last >= next)
-            add_record_number_range(c->out,
-                                    (struct record_number_range){joined, next, ends[joined].last});
+        if (ends[joined].last_seq >= next)
+            add_record_number_range(
+                c->out, (struct record_number_range){joined, next, ends[joined].last_seq});
     }
 }
 
-static bool tally_group_list_is_readable(const struct loan_record_at_court *tally)
+static bool last_records_list_is_readable(const struct loan_record_at_court *last_records_list)
 {
-    struct group_last_record named;
-    struct bytes             rest = tally->matters;
-    enum gz_err              e = GZ_OK;
-    while (e == GZ_OK) e = group_last_record_decode(&rest, &named);
-    return e == GZ_MISSING && !tally->hides_matters;
+    struct record_group_newest_record named;
+    struct bytes                      rest = last_records_list->listed_groups;
+    enum gz_err                       e = GZ_OK;
+    while (e == GZ_OK) e = record_group_newest_record_decode(&rest, &named);
+    return e == GZ_MISSING && !last_records_list->hides_listed_groups;
 }
 
 /* Whether the bank's newest list of last records (tally) is missing or omits one of the suit's
- * record groups. A full list of groups counts too, as a group that a tally names may not have
- * fit. */
-static bool lacks_tally_of_all_groups(const struct completeness_check_state *c)
+ * record groups. Also true if the suit has reached the maximum number of groups, because further
+ * groups may then have been left out. */
+static bool lacks_last_records_list_of_all_groups(const struct completeness_check_state *c)
 {
-    if (c->tally == NULL || c->matters->n == CHAIN_MATTERS_MAX) return true;
-    for (size_t i = 0; i < c->matters->n; i++)
-        if (!tally_includes_record_group(c->tally, &c->matters->all[i]))
-            return tally_group_list_is_readable(c->tally);
+    if (c->last_records_list == NULL || c->groups->n == CHAIN_MATTERS_MAX) return true;
+    for (size_t i = 0; i < c->groups->n; i++)
+        if (!last_records_list_covers_group(c->last_records_list, &c->groups->all[i]))
+            return last_records_list_is_readable(c->last_records_list);
     return false;
 }
 
-/* Whether the record hides a field that the court needs. Even an outdated list of last records
- * (tally) must be readable, because it may name a record that the bank has dropped since. */
+/* Whether the record hides a field that the court needs. A record that lists the last record of
+ * each group (tally) must be fully readable even if it is outdated, because it may name a record
+ * that the bank has since omitted. */
 static bool record_hides_required_field(const struct loan_record_at_court *l)
 {
-    if (l->role == LINK_TALLY) return !tally_group_list_is_readable(l);
-    if (l->role != LINK_COUNTED) return false;
-    const uint64_t needed =
-        loan_kinds[l->kind].needed | (l->needs_value ? LOAN_FIELD_BIT(LOAN_VALUE) : 0);
-    return (needed & ~l->disclosed) != 0;
+    if (l->role == COURT_RECORD_LAST_RECORDS_LIST) return !last_records_list_is_readable(l);
+    if (l->role != COURT_RECORD_AFFECTS_CLAIM) return false;
+    const uint64_t needed = loan_kinds[l->kind].required_fields |
+                            (l->must_disclose_new_value ? LOAN_FIELD_BIT(LOAN_VALUE) : 0);
+    return (needed & ~l->disclosed_field_mask) != 0;
 }
 
-static void list_records_hiding_fields(const struct completeness_check_state *c)
+static void list_records_with_undisclosed_fields(const struct completeness_check_state *c)
 {
-    for (const struct record_with_group_number *p = c->placed; p < c->placed + c->n; p++)
-        if (record_hides_required_field(p->link))
-            add_record_number_range(c->out, (struct record_number_range){
-                                                p->joined, p->link->item.seq, p->link->item.seq});
+    for (const struct record_with_group_number *p = c->sorted_records; p < c->sorted_records + c->n;
+         p++)
+        if (record_hides_required_field(p->record))
+            add_record_number_range(c->out, (struct record_number_range){p->group_number,
+                                                                         p->record->item.seq,
+                                                                         p->record->item.seq});
 }
 
-/* --- time ------------------------------------------------------------------------------------- */
+/* --- detecting outdated records, and periods without any records ------------------------------ */
 
-static bool delivered_records_are_outdated(const struct completeness_check_state *c)
+static bool are_records_sent_to_court_outdated(const struct completeness_check_state *c)
 {
-    for (const struct record_with_group_number *p = c->placed; p < c->placed + c->n; p++)
-        if (p->link->role == LINK_COUNTED && p->link->has_undelivered_correction) return true;
-    return date_to_days(c->q->day) - date_to_days(c->out->as_of) > CHAIN_QUIET_DAYS_MAX;
+    for (const struct record_with_group_number *p = c->sorted_records; p < c->sorted_records + c->n;
+         p++)
+        if (p->record->role == COURT_RECORD_AFFECTS_CLAIM && p->record->has_undelivered_correction)
+            return true;
+    return date_to_days(c->input->day) - date_to_days(c->out->as_of) > CHAIN_QUIET_DAYS_MAX;
 }
 
-static void add_period_without_records(struct record_completeness *s, struct date from,
+static void add_period_without_records(struct loan_records_completeness *s, struct date from,
                                        struct date to)
 {
-    if (s->periods_n == CHAIN_PERIODS_MAX) from = s->periods[--s->periods_n].from;
-    s->periods[s->periods_n++] =
+    if (s->periods_n == CHAIN_PERIODS_MAX) from = s->periods_without_records[--s->periods_n].from;
+    s->periods_without_records[s->periods_n++] =
         (struct period_without_records){from, to, (int)(date_to_days(to) - date_to_days(from))};
 }
 
-/* Tracks which record groups have had a contract or drawdown in evidence so far, and whether a list
- * of last records (tally) in the loan's main group has named them. */
-struct main_group_loan_links {
-    enum { UNSEEN, UNNAMED, NAMED } of[CHAIN_MATTERS_MAX];
-    size_t unnamed_n;
-    bool   has_loan;
+/* A loan's records may be split over several groups, and the main group must list the other groups.
+ * This tracks which groups have a contract or drawdown in evidence, and which of those the main
+ * group has listed so far. */
+struct main_group_coverage_state {
+    enum { GROUP_NOT_SEEN, GROUP_UNLISTED, GROUP_LISTED } group_listing[CHAIN_MATTERS_MAX];
+    size_t unlisted_groups_n;
+    bool   has_contract_or_drawdown;
 };
 
-/* Whether the record proves that no earlier record was dropped. Only records of the loan's main
- * group do, and only once that group is tied to the loan. Otherwise the bank could later declare
- * any busy group the main one. Call this for each record of the suit's groups, in log order. */
-static bool record_proves_no_omission(const struct completeness_check_state *c,
-                                      const struct loan_record_at_court *l, size_t position,
-                                      struct main_group_loan_links *t)
+/* Whether this record proves that the bank has omitted no earlier record. A loan's records may be
+ * split over several groups, and only records of the main group can prove this. That group must
+ * first contain, or list the groups that contain, the loan's contract and drawdowns. Otherwise the
+ * bank could later declare any group with many records to be the main one. Call this for each
+ * record of the suit's groups, in log order. */
+static bool record_proves_none_omitted_earlier(const struct completeness_check_state *c,
+                                               const struct loan_record_at_court     *l,
+                                               size_t                                 group_index,
+                                               struct main_group_coverage_state      *t)
 {
-    struct group_last_record named;
-    const bool               is_loan =
+    struct record_group_newest_record named;
+    const bool                        is_loan =
         l->is_evidence && (l->kind == LOAN_KIND_CONTRACT || l->kind == LOAN_KIND_DRAWDOWN);
-    t->has_loan |= is_loan;
-    if (position != c->head) {
-        if (!is_loan || t->of[position] != UNSEEN) return false;
-        t->of[position] = UNNAMED;
-        t->unnamed_n++;
+    t->has_contract_or_drawdown |= is_loan;
+    if (group_index != c->main_group_index) {
+        if (!is_loan || t->group_listing[group_index] != GROUP_NOT_SEEN) return false;
+        t->group_listing[group_index] = GROUP_UNLISTED;
+        t->unlisted_groups_n++;
         return false;
     }
-    for (struct bytes rest = l->matters; group_last_record_decode(&rest, &named) == GZ_OK;) {
-        const size_t other = find_matter(c->matters, bytes_str(named.handle));
-        if (other == c->matters->n) continue;
-        t->unnamed_n -= t->of[other] == UNNAMED;
-        t->of[other] = NAMED;
+    for (struct bytes rest = l->listed_groups;
+         record_group_newest_record_decode(&rest, &named) == GZ_OK;) {
+        const size_t other = find_record_group_index(c->groups, bytes_str(named.group_id));
+        if (other == c->groups->n) continue;
+        t->unlisted_groups_n -= t->group_listing[other] == GROUP_UNLISTED;
+        t->group_listing[other] = GROUP_LISTED;
     }
-    return l == c->tally || (t->has_loan && t->unnamed_n == 0);
+    return l == c->last_records_list || (t->has_contract_or_drawdown && t->unlisted_groups_n == 0);
 }
 
-/* Lists the periods without records, in which omissions cannot be ruled out. The records are in log
- * order, which is also the order of their proven dates. */
+/* Lists the periods in which the loan has no records, so that omissions cannot be ruled out. The
+ * input is in log order, which is also the order of the records' proven dates. */
 static void list_periods_without_records(const struct completeness_check_state *c)
 {
-    struct main_group_loan_links ties = {0};
-    struct date                  before = c->out->default_on = c->q->default_on;
-    for (const struct loan_record_at_court *l = c->q->links; l < c->q->links + c->q->links_n; l++) {
-        const size_t position = find_matter(c->matters, l->matter);
-        if (position == c->matters->n) continue;
+    struct main_group_coverage_state ties = {0};
+    struct date                      before = c->out->default_on = c->input->default_on;
+    for (const struct loan_record_at_court *l = c->input->records;
+         l < c->input->records + c->input->records_n; l++) {
+        const size_t position = find_record_group_index(c->groups, l->group_handle);
+        if (position == c->groups->n) continue;
         if (before.year == 0) before = c->out->default_on = l->proven_on;
-        if (!record_proves_no_omission(c, l, position, &ties) || l->proven_on.year == 0) continue;
+        if (!record_proves_none_omitted_earlier(c, l, position, &ties) || l->proven_on.year == 0)
+            continue;
         const int64_t days = date_to_days(l->proven_on) - date_to_days(before);
         if (days > CHAIN_QUIET_DAYS_MAX) add_period_without_records(c->out, before, l->proven_on);
         if (days > 0) before = l->proven_on;
     }
 }
 
-/* --- the result ------------------------------------------------------------------------------- */
+/* --- deciding whether a loan's records are complete ------------------------------------------- */
 
-static enum completeness_verdict classify_record_completeness(
+static enum loan_records_completeness_verdict classify_record_completeness(
     const struct completeness_check_state *c)
 {
     list_missing_record_numbers(c);
-    if (c->out->numbers_n > 0 || lacks_tally_of_all_groups(c)) return CHAIN_GAP;
-    list_records_hiding_fields(c);
-    if (c->out->numbers_n > 0) return CHAIN_WITHHELD;
-    return delivered_records_are_outdated(c) ? CHAIN_STALE : CHAIN_WHOLE;
+    if (c->out->records_in_ranges_n > 0 || lacks_last_records_list_of_all_groups(c))
+        return CHAIN_GAP;
+    list_records_with_undisclosed_fields(c);
+    if (c->out->records_in_ranges_n > 0) return CHAIN_WITHHELD;
+    return are_records_sent_to_court_outdated(c) ? CHAIN_STALE : CHAIN_COMPLETE;
 }
 
 enum gz_err record_completeness_check(const struct completeness_check_input *q,
-                                      struct loan_record_groups             *matters,
-                                      struct record_completeness            *out)
+                                      struct loan_record_groups             *groups,
+                                      struct loan_records_completeness      *out)
 {
-    DEFER(free_owned)
-    struct record_with_group_number *placed = calloc(q->links_n + 1, sizeof *placed);
-    struct completeness_check_state  c = {.q = q, .matters = matters, .placed = placed, .out = out};
-    bool                             has_delivery = false, has_conflict = false;
+    DEFER(free_pointer_at)
+    struct record_with_group_number *placed = calloc(q->records_n + 1, sizeof *placed);
+    struct completeness_check_state  c = {
+         .input = q, .groups = groups, .sorted_records = placed, .out = out};
+    bool has_delivery = false, has_conflict = false;
     if (placed == NULL) return GZ_MEMORY;
-    *out = (struct record_completeness){.result = CHAIN_NONE};
-    loan_record_groups_of_suit(q->links, q->links_n, matters);
+    *out = (struct loan_records_completeness){.verdict = CHAIN_NONE};
+    loan_record_groups_of_suit(q->records, q->records_n, groups);
     sort_suit_records_by_group(&c);
-    for (size_t i = 0; i < c.n; i++) has_delivery |= placed[i].link->is_delivered;
+    for (size_t i = 0; i < c.n; i++) has_delivery |= placed[i].record->is_delivered;
     if (!has_delivery) return GZ_OK;
     out->entries_n = c.n;
-    for (size_t i = 0; i < c.n; i++) out->others_n += placed[i].link->role != LINK_COUNTED;
-    count_delivered_without_gap(&c);
-    if (c.tally != NULL) {
-        out->as_of = c.tally->proven_on;
+    for (size_t i = 0; i < c.n; i++)
+        out->non_claim_entries_n += placed[i].record->role != COURT_RECORD_AFFECTS_CLAIM;
+    find_end_of_gapless_delivery_per_group(&c);
+    if (c.last_records_list != NULL) {
+        out->as_of = c.last_records_list->proven_on;
         list_periods_without_records(&c);
     }
     TRY(detect_conflicting_records(&c, &has_conflict));
-    out->result = has_conflict ? CHAIN_CONTRADICTED : classify_record_completeness(&c);
+    out->verdict = has_conflict ? CHAIN_CONTRADICTED : classify_record_completeness(&c);
     return GZ_OK;
 }

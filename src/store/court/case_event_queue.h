@@ -5,26 +5,30 @@
 #include "core/entry.h"
 #include "store/db/db.h"
 
-struct case_event {
-    uint64_t   seq; /* The case system's sequence number. */
+struct queued_case_system_event {
+    uint64_t   seq; /* The event's number in the case system's event feed. */
     int64_t    filed_id;
-    struct buf event; /* The event's encrypted content (app/court/case_system/waiting_event.h). */
+    struct buf encrypted_event; /* The event's encrypted content
+                                   (app/court/case_system/queued_event_encryption.h). */
 };
-void case_event_fini(struct case_event *e); /* Use with DEFER. */
+void queued_case_system_event_fini(
+    struct queued_case_system_event *e); /* Destructor, for scope-exit cleanup with DEFER. */
 
-struct case_event_to_queue {
+struct new_case_system_event {
     uint64_t     seq;
     struct bytes receipt_id, event;
-    /* The case number, the court and the date of registration. `number` is empty unless the event
-     * assigns a case number. */
-    struct bytes number, court, day;
+    /* The case number, the court and the date of registration. `case_number` is empty unless the
+     * event assigns a case number. */
+    struct bytes case_number, court, registration_day;
 };
 /* Stores an event. Storing it again changes nothing. Requires a transaction. */
-enum gz_err case_event_enqueue(struct db *db, const struct case_event_to_queue *e);
-/* Reports whether any event waits under this receipt ID. Later events must then queue behind it. */
-enum gz_err case_event_any_queued_for_receipt(struct db *db, struct bytes receipt_id, bool *out);
-/* Returns the oldest event that can now be applied: its filing exists and has a case number or gets
- * one from this event, or its case has been linked to a suit that was resubmitted after a restore.
- * GZ_MISSING: there is none. */
-enum gz_err case_event_next_applicable(struct db *db, struct case_event *out);
-enum gz_err case_event_dequeue(struct db *db, uint64_t seq); /* Requires a transaction. */
+enum gz_err case_event_enqueue(struct db *db, const struct new_case_system_event *e);
+/* Reports whether any event is queued for the filing with this receipt ID. If so, later events for
+ * that filing must be queued too, to keep their order. */
+enum gz_err case_event_is_queued_for_receipt_id(struct db *db, struct bytes receipt_id, bool *out);
+/* Returns the oldest queued event that can now be applied. That is so if its filing exists and has
+ * a case number, or gets one from this event. It is also so if its case has been linked to a suit
+ * that was resubmitted after a database restore. GZ_MISSING: there is none. */
+enum gz_err case_event_get_next_ready_to_apply(struct db *db, struct queued_case_system_event *out);
+/* Removes an event from the queue. Requires a transaction. */
+enum gz_err case_event_dequeue(struct db *db, uint64_t seq);

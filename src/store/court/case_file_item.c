@@ -1,10 +1,8 @@
 #include "store/court/case_file_item.h"
 
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 
-/* --- lists ------------------------------------------------------------------------------------ */
-
-enum gz_err file_list_row_create(struct db *db, int64_t filed_id)
+enum gz_err case_file_list_row_create(struct db *db, int64_t filed_id)
 {
     static const char sql[] =
         "INSERT INTO file_list (filed_id, changes, listed, failed_ms, next_ms)"
@@ -12,27 +10,29 @@ enum gz_err file_list_row_create(struct db *db, int64_t filed_id)
     return DB_RUN(db, sql, filed_id);
 }
 
-enum gz_err file_list_row_mark_outdated(struct db *db, int64_t filed_id)
+enum gz_err case_file_list_row_mark_outdated(struct db *db, int64_t filed_id)
 {
     return DB_RUN(db, "UPDATE file_list SET changes = changes + 1 WHERE filed_id = ?", filed_id);
 }
 
-enum gz_err file_list_row_get(struct db *db, int64_t filed_id, struct file_list_row *out)
+enum gz_err case_file_list_get_freshness(struct db *db, int64_t filed_id,
+                                         struct case_file_list_freshness *out)
 {
     DB_FIRST_ROW(q, db, "SELECT changes, listed FROM file_list WHERE filed_id = ?", filed_id);
-    *out = (struct file_list_row){column_i64(&q, 0), column_i64(&q, 1)};
+    *out = (struct case_file_list_freshness){column_i64(&q, 0), column_i64(&q, 1)};
     return GZ_OK;
 }
 
-enum gz_err file_list_row_mark_up_to_date(struct db *db, int64_t filed_id, int64_t changes)
+enum gz_err case_file_list_row_mark_current(struct db *db, int64_t filed_id,
+                                            int64_t listed_change_count)
 {
     return DB_RUN(db,
                   "UPDATE file_list SET listed = ?, failed_ms = 0, next_ms = 0 WHERE filed_id = ?",
-                  changes, filed_id);
+                  listed_change_count, filed_id);
 }
 
-enum gz_err file_list_row_postpone_update(struct db *db, int64_t filed_id, int64_t now_ms,
-                                          int64_t next_ms)
+enum gz_err case_file_list_postpone_update(struct db *db, int64_t filed_id, int64_t now_ms,
+                                           int64_t next_ms)
 {
     static const char sql[] = "UPDATE file_list SET next_ms = ?,"
                               " failed_ms = CASE WHEN failed_ms = 0 THEN ? ELSE failed_ms END"
@@ -40,41 +40,41 @@ enum gz_err file_list_row_postpone_update(struct db *db, int64_t filed_id, int64
     return DB_RUN(db, sql, next_ms, now_ms, filed_id);
 }
 
-enum gz_err file_list_row_next_outdated(struct db *db, int64_t now_ms, int64_t *filed_id)
+enum gz_err case_file_list_row_next_outdated(struct db *db, int64_t now_ms, int64_t *filed_id)
 {
     static const char sql[] = "SELECT filed_id FROM file_list WHERE listed < changes"
                               " AND next_ms <= ? ORDER BY next_ms, filed_id LIMIT 1";
     return DB_VALUE(filed_id, db, sql, now_ms);
 }
 
-enum gz_err case_system_document_add(struct db *db, int64_t filed_id, const struct hash *sm3)
+enum gz_err mark_document_from_case_system(struct db *db, int64_t filed_id, const struct hash *sm3)
 {
     return DB_RUN(db,
                   "INSERT INTO fetched_paper (filed_id, sm3) VALUES (?, ?) ON CONFLICT DO NOTHING",
                   filed_id, BLOB(BYTES_OF(sm3->b)));
 }
 
-enum gz_err case_system_document_exists(struct db *db, int64_t filed_id, const struct hash *sm3,
-                                        bool *out)
+enum gz_err is_document_from_case_system(struct db *db, int64_t filed_id, const struct hash *sm3,
+                                         bool *out)
 {
     return DB_HAS_ROW(out, db, "SELECT 1 FROM fetched_paper WHERE filed_id = ? AND sm3 = ?",
                       filed_id, BLOB(BYTES_OF(sm3->b)));
 }
 
-/* --- items ------------------------------------------------------------------------------------ */
-
-enum gz_err file_item_row_add(struct db *db, const struct file_item_row *r, struct bytes name)
+enum gz_err case_file_item_row_add(struct db *db, const struct case_file_item_row *r,
+                                   struct bytes name)
 {
     static const char sql[] =
         "INSERT INTO file_item (filed_id, number, origin, slot, upload_id, submitter, evidence,"
         " is_restricted, is_struck, state, added_ms, changed_ms, next_ms, manual_ms, name)"
         " VALUES (?, ?, ?, ?, ?, ?, ?, ?, 0, ?, ?, ?, ?, ?, ?)";
-    return DB_RUN(db, sql, r->filed_id, r->number, r->origin, r->slot, r->file.id, r->submitter,
-                  r->evidence, r->is_restricted, r->state, r->added_ms, r->added_ms, r->added_ms,
-                  r->state == FILE_MANUAL ? r->added_ms : 0, BLOB(name));
+    return DB_RUN(db, sql, r->filed_id, r->number, r->origin, r->slot, r->file.id,
+                  r->submitter_position, r->evidence_number, r->is_restricted, r->state,
+                  r->added_ms, r->added_ms, r->added_ms, r->state == FILE_MANUAL ? r->added_ms : 0,
+                  BLOB(name));
 }
 
-enum gz_err file_item_row_set_flags(struct db *db, const struct file_item_row *r)
+enum gz_err case_file_item_row_set_flags(struct db *db, const struct case_file_item_row *r)
 {
     static const char sql[] =
         "UPDATE file_item SET is_restricted = ?1, is_struck = ?2, lacks_mark = CASE"
@@ -82,10 +82,10 @@ enum gz_err file_item_row_set_flags(struct db *db, const struct file_item_row *r
         " WHEN state IN (1, 2, 5) OR EXISTS (SELECT 1 FROM file_download_item x"
         "  WHERE x.filed_id = ?3 AND x.number = ?4) THEN 1 ELSE 0 END"
         " WHERE filed_id = ?3 AND number = ?4";
-    return DB_RUN(db, sql, r->is_restricted, r->is_struck, r->filed_id, r->number);
+    return DB_RUN(db, sql, r->is_restricted, r->is_struck_out, r->filed_id, r->number);
 }
 
-enum gz_err file_item_confirm_restriction(struct db *db, int64_t filed_id, int64_t number)
+enum gz_err case_file_item_confirm_restricted(struct db *db, int64_t filed_id, int64_t number)
 {
     static const char sql[] =
         "UPDATE file_item SET lacks_mark = 0 WHERE filed_id = ? AND number = ? AND lacks_mark = 1";
@@ -94,16 +94,16 @@ enum gz_err file_item_confirm_restriction(struct db *db, int64_t filed_id, int64
     return n == 0 ? GZ_MISSING : GZ_OK;
 }
 
-enum gz_err file_item_any_restriction_pending(struct db *db, int64_t filed_id, bool *out)
+enum gz_err case_file_has_unsynced_restriction(struct db *db, int64_t filed_id, bool *out)
 {
     return DB_HAS_ROW(out, db, "SELECT 1 FROM file_item WHERE filed_id = ? AND lacks_mark = 1",
                       filed_id);
 }
 
-/* The column manual_ms, the time when the item was first left to a clerk, keeps its first value, so
- * that hourly retries do not move the clerk's deadline. */
-enum gz_err file_item_row_set_state(struct db *db, int64_t filed_id, int number,
-                                    const struct file_state_change *change)
+/* The column manual_ms holds the time at which the document first needed a clerk's manual import.
+ * It is never overwritten, so that hourly retries do not move the clerk's deadline. */
+enum gz_err case_file_item_row_set_state(struct db *db, int64_t filed_id, int number,
+                                         const struct case_file_item_state_change *change)
 {
     static const char sql[] = "UPDATE file_item SET state = ?, changed_ms = ?, next_ms = ?,"
                               " manual_ms = CASE WHEN manual_ms = 0 THEN ? ELSE manual_ms END,"
@@ -117,19 +117,19 @@ enum gz_err file_item_row_set_state(struct db *db, int64_t filed_id, int number,
     "SELECT filed_id, number, origin, slot, upload_id, submitter, evidence, is_restricted,"        \
     " is_struck, state, added_ms, changed_ms, name, note, lacks_mark FROM file_item i"
 
-static enum gz_err visit_item(struct db *db, const struct statement *q, file_item_visitor visit,
-                              void *ctx)
+static enum gz_err visit_file_item_row(struct db *db, const struct statement *q,
+                                       file_item_visitor visit, void *ctx)
 {
-    struct file_item_row r = {.filed_id = column_i64(q, 0),
-                              .number = (int)column_i64(q, 1),
-                              .submitter = (int)column_i64(q, 5),
-                              .evidence = column_i64(q, 6),
-                              .is_restricted = column_i64(q, 7) != 0,
-                              .lacks_mark = column_i64(q, 14) != 0,
-                              .is_struck = column_i64(q, 8) != 0,
-                              .state = (enum case_file_item_state)column_i64(q, 9),
-                              .added_ms = column_i64(q, 10),
-                              .changed_ms = column_i64(q, 11)};
+    struct case_file_item_row r = {.filed_id = column_i64(q, 0),
+                                   .number = (int)column_i64(q, 1),
+                                   .submitter_position = (int)column_i64(q, 5),
+                                   .evidence_number = column_i64(q, 6),
+                                   .is_restricted = column_i64(q, 7) != 0,
+                                   .is_restriction_pending = column_i64(q, 14) != 0,
+                                   .is_struck_out = column_i64(q, 8) != 0,
+                                   .state = (enum case_file_item_state)column_i64(q, 9),
+                                   .added_ms = column_i64(q, 10),
+                                   .changed_ms = column_i64(q, 11)};
     TRY(column_text(q, 2, r.origin, sizeof r.origin));
     TRY(column_text(q, 3, r.slot, sizeof r.slot));
     TRY(upload_get_by_id(db, column_i64(q, 4), &r.file));
@@ -137,15 +137,16 @@ static enum gz_err visit_item(struct db *db, const struct statement *q, file_ite
                  column_is_null(q, 13) ? (struct bytes){0} : column_bytes(q, 13));
 }
 
-enum gz_err file_item_row_list(struct db *db, int64_t filed_id, file_item_visitor visit, void *ctx)
+enum gz_err case_file_item_row_each_in_suit(struct db *db, int64_t filed_id,
+                                            file_item_visitor visit, void *ctx)
 {
     DB_QUERY(q, db, SELECT_ITEMS " WHERE filed_id = ? ORDER BY number", filed_id);
-    DB_EACH_ROW(q) TRY(visit_item(db, &q, visit, ctx));
+    DB_EACH_ROW(q) TRY(visit_file_item_row(db, &q, visit, ctx));
     return GZ_OK;
 }
 
-enum gz_err file_item_row_next_to_send(struct db *db, int64_t now_ms, file_item_visitor visit,
-                                       void *ctx)
+enum gz_err case_file_item_visit_next_to_send(struct db *db, int64_t now_ms,
+                                              file_item_visitor visit, void *ctx)
 {
     static const char sql[] =
         SELECT_ITEMS " WHERE state IN (1, 3) AND is_struck = 0 AND next_ms <= ?"
@@ -154,24 +155,24 @@ enum gz_err file_item_row_next_to_send(struct db *db, int64_t now_ms, file_item_
                      " AND EXISTS (SELECT 1 FROM file_list l WHERE l.filed_id = i.filed_id"
                      "  AND l.listed = l.changes) ORDER BY next_ms, filed_id, number LIMIT 1";
     DB_FIRST_ROW(q, db, sql, now_ms);
-    return visit_item(db, &q, visit, ctx);
+    return visit_file_item_row(db, &q, visit, ctx);
 }
 
-enum gz_err file_item_row_list_manual_imports(struct db *db, file_item_visitor visit, void *ctx)
+enum gz_err case_file_item_each_manual_import(struct db *db, file_item_visitor visit, void *ctx)
 {
     DB_QUERY(q, db, SELECT_ITEMS " WHERE state IN (3, 4) AND is_struck = 0 AND state = ?",
              FILE_MANUAL);
-    DB_EACH_ROW(q) TRY(visit_item(db, &q, visit, ctx));
+    DB_EACH_ROW(q) TRY(visit_file_item_row(db, &q, visit, ctx));
     return GZ_OK;
 }
 
-enum gz_err file_item_postpone_all_unsent(struct db *db, int64_t next_ms)
+enum gz_err case_file_item_postpone_all_unsent(struct db *db, int64_t next_ms)
 {
     return DB_RUN(db, "UPDATE file_item SET next_ms = ? WHERE state IN (1, 3) AND is_struck = 0",
                   next_ms);
 }
 
-enum gz_err file_item_oldest_waiting(struct db *db, int64_t *since_ms)
+enum gz_err case_file_oldest_send_delay_start(struct db *db, int64_t *since_ms)
 {
     static const char sql[] =
         "SELECT added_ms FROM file_item WHERE state IN (1, 3) AND is_struck = 0 AND state = 1"
@@ -180,8 +181,8 @@ enum gz_err file_item_oldest_waiting(struct db *db, int64_t *since_ms)
     return DB_VALUE(since_ms, db, sql);
 }
 
-/* Selects the items that a clerk must import by hand. The query built from this steps through the
- * index from suit to suit, so that it reads one item per suit and not all. */
+/* The SQL condition for documents that a clerk must import into the courts' case system by hand:
+ * those in the states FILE_REFUSED (3) and FILE_MANUAL (4) that are not struck out. */
 #define ITEMS_DUE " FROM file_item WHERE state IN (3, 4) AND is_struck = 0"
 #define SELECT_IMPORTS_DUE(items_n)                                                                \
     "WITH RECURSIVE due (id) AS (SELECT min(filed_id)" ITEMS_DUE " UNION ALL SELECT"               \
@@ -191,38 +192,39 @@ enum gz_err file_item_oldest_waiting(struct db *db, int64_t *since_ms)
     " AND filed_id = f.id) AS since_ms, " items_n                                                  \
     ", f.court FROM due CROSS JOIN filed f WHERE f.id = due.id"
 
-static struct pending_manual_import read_pending_manual_import(const struct statement *q)
+static struct suit_awaiting_manual_import read_suit_awaiting_manual_import(
+    const struct statement *q)
 {
-    return (struct pending_manual_import){column_i64(q, 0), column_u64(q, 1), column_i64(q, 2),
-                                          column_i64(q, 3), column_bytes(q, 4)};
+    return (struct suit_awaiting_manual_import){
+        column_i64(q, 0), column_u64(q, 1), column_i64(q, 2), column_i64(q, 3), column_bytes(q, 4)};
 }
 
-enum gz_err pending_manual_import_list(struct db *db, struct bytes court,
-                                       pending_manual_import_visitor visit, void *ctx)
+enum gz_err list_suits_awaiting_manual_import(struct db *db, struct bytes court,
+                                              pending_manual_import_visitor visit, void *ctx)
 {
     static const char sql[] =
         SELECT_IMPORTS_DUE("(SELECT count(*)" ITEMS_DUE
                            " AND filed_id = f.id)") " AND f.court = ? ORDER BY since_ms, f.id";
     DB_QUERY(q, db, sql, court);
     DB_EACH_ROW(q) {
-        const struct pending_manual_import due = read_pending_manual_import(&q);
+        const struct suit_awaiting_manual_import due = read_suit_awaiting_manual_import(&q);
         TRY(visit(ctx, &due));
     }
     return GZ_OK;
 }
 
-enum gz_err pending_manual_import_list_all(struct db *db, pending_manual_import_visitor visit,
+enum gz_err list_all_suits_awaiting_import(struct db *db, pending_manual_import_visitor visit,
                                            void *ctx)
 {
     DB_QUERY(q, db, SELECT_IMPORTS_DUE("0") " ORDER BY f.court");
     DB_EACH_ROW(q) {
-        const struct pending_manual_import due = read_pending_manual_import(&q);
+        const struct suit_awaiting_manual_import due = read_suit_awaiting_manual_import(&q);
         TRY(visit(ctx, &due));
     }
     return GZ_OK;
 }
 
-enum gz_err pending_manual_import_since(struct db *db, int64_t filed_id, int64_t *since_ms)
+enum gz_err suit_manual_import_wait_start(struct db *db, int64_t filed_id, int64_t *since_ms)
 {
     static const char sql[] = "SELECT manual_ms FROM file_item WHERE filed_id = ?"
                               " AND state IN (3, 4) AND is_struck = 0 ORDER BY manual_ms LIMIT 1";

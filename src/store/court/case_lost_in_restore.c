@@ -1,19 +1,20 @@
 #include "store/court/case_lost_in_restore.h"
 
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 
 #define SELECT_CASES "SELECT seq, receipt_id, number, day FROM case_event WHERE number IS NOT NULL"
-/* A case whose number does not identify its court matches every court. */
+/* SQL condition for the cases of one court. A case whose court is unknown (stored as '') matches
+ * every court. */
 #define OF_COURT " AND court IN (?, '')"
 
-static enum gz_err visit_cases(struct statement *q, lost_case_visitor visit, void *ctx)
+static enum gz_err visit_lost_case_rows(struct statement *q, lost_case_visitor visit, void *ctx)
 {
     enum gz_err e;
     while ((e = statement_row(q)) == GZ_OK) {
-        struct case_lost_in_restore c = {.seq = column_u64(q, 0)};
+        struct case_lost_in_restore c = {.event_seq = column_u64(q, 0)};
         TRY(column_text(q, 1, c.receipt_id, sizeof c.receipt_id));
-        TRY(column_text(q, 2, c.number, sizeof c.number));
-        TRY(column_text(q, 3, c.day, sizeof c.day));
+        TRY(column_text(q, 2, c.case_number, sizeof c.case_number));
+        TRY(column_text(q, 3, c.registration_day, sizeof c.registration_day));
         TRY(visit(ctx, &c));
     }
     return e == GZ_MISSING ? GZ_OK : e;
@@ -23,17 +24,17 @@ enum gz_err lost_case_each_at_court(struct db *db, struct bytes court, lost_case
                                     void *ctx)
 {
     DB_QUERY(q, db, SELECT_CASES OF_COURT " ORDER BY seq", court);
-    return visit_cases(&q, visit, ctx);
+    return visit_lost_case_rows(&q, visit, ctx);
 }
 
 /* Receipt IDs are UUIDv7 and grow with time, so comparing them excludes cases that were submitted
  * after this suit. */
-enum gz_err lost_case_each_matching_suit(struct db *db, const struct filing_row *suit,
-                                         lost_case_visitor visit, void *ctx)
+enum gz_err lost_case_each_possible_match(struct db *db, const struct filing_row *suit,
+                                          lost_case_visitor visit, void *ctx)
 {
     DB_QUERY(q, db, SELECT_CASES OF_COURT " AND receipt_id < ? ORDER BY seq", suit->court,
              suit->receipt_id);
-    return visit_cases(&q, visit, ctx);
+    return visit_lost_case_rows(&q, visit, ctx);
 }
 
 static enum gz_err clear_queued_case_number(struct db *db, const struct case_lost_in_restore *c)

@@ -1,5 +1,6 @@
-/* Cases in the courts' case system whose suit this platform lost in a restore. The filer may submit
- * the suit again under a new reference. */
+/* Cases that exist in the courts' case system, but whose suit this filing platform lost when its
+ * database was restored from a backup. The filer may submit such a suit again under a new
+ * reference. */
 #pragma once
 #include "core/entry.h"
 #include "store/court/filing_row.h"
@@ -8,11 +9,11 @@ enum { CASE_NUMBER_MAX = 127, DAY_TEXT_MAX = 10 };
 
 struct case_lost_in_restore {
     /* The sequence number of the case system's event that assigned the case number. */
-    uint64_t seq;
+    uint64_t event_seq;
     /* The receipt ID of the suit that was lost in a restore. */
     char     receipt_id[ENTRY_ID_SIZE + 1];
-    char number[CASE_NUMBER_MAX + 1]; /* The case number, such as （2026）鲁9902民初348号. */
-    char day[DAY_TEXT_MAX + 1];       /* The date of registration, or "" if unknown. */
+    char case_number[CASE_NUMBER_MAX + 1]; /* The case number, such as （2026）鲁9902民初348号. */
+    char registration_day[DAY_TEXT_MAX + 1]; /* The date of registration, or "" if unknown. */
 };
 typedef enum gz_err (*lost_case_visitor)(void *ctx, const struct case_lost_in_restore *c);
 /* Visits a court's registered cases whose suit was lost in a restore, in the order in which their
@@ -21,8 +22,8 @@ enum gz_err lost_case_each_at_court(struct db *db, struct bytes court, lost_case
                                     void *ctx);
 /* Visits the cases lost in a restore that this suit may be a resubmission of: those at its court
  * that were submitted before it. */
-enum gz_err lost_case_each_matching_suit(struct db *db, const struct filing_row *suit,
-                                         lost_case_visitor visit, void *ctx);
+enum gz_err lost_case_each_possible_match(struct db *db, const struct filing_row *suit,
+                                          lost_case_visitor visit, void *ctx);
 /* Assigns a case whose suit was lost in a restore, with all its past and future events, to the suit
  * filed_id. Requires a transaction. */
 enum gz_err lost_case_link_to_suit(struct db *db, const struct case_lost_in_restore *c,

@@ -1,6 +1,6 @@
 #include "store/court/defendant_evidence_file.h"
 
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 
 enum gz_err defendant_evidence_file_add(struct db *db, const struct defendant_evidence_file *k)
 {
@@ -18,7 +18,7 @@ enum gz_err defendant_evidence_file_get(struct db *db, int64_t id,
     return GZ_OK;
 }
 
-enum gz_err defendant_evidence_file_next(struct db *db, int64_t filed_id, int64_t *id)
+enum gz_err defendant_evidence_file_next_id(struct db *db, int64_t filed_id, int64_t *id)
 {
     return DB_VALUE(id, db,
                     "SELECT id FROM kept_file WHERE filed_id = ? AND id > ? ORDER BY id LIMIT 1",

@@ -14,4 +14,4 @@ enum gz_err defendant_evidence_file_add(struct db *db, const struct defendant_ev
 enum gz_err defendant_evidence_file_get(struct db *db, int64_t id,
                                         struct defendant_evidence_file *out);
 /* Advances *id, which is 0 at first, to the suit's next file. GZ_MISSING: there is none. */
-enum gz_err defendant_evidence_file_next(struct db *db, int64_t filed_id, int64_t *id);
+enum gz_err defendant_evidence_file_next_id(struct db *db, int64_t filed_id, int64_t *id);

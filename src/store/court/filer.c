@@ -1,7 +1,7 @@
 #include "store/court/filer.h"
 
 #include "store/db/row_sum.h"
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 
 static struct row_sum filer_row_checksum(const struct filer *f)
 {

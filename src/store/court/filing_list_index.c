@@ -4,11 +4,11 @@
 
 #include "host/turn.h"
 #include "store/court/filing_row.h"
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 
-/* Selects the fields that the court's lists need. Filings in states 1 and 2 await acceptance, and
- * those in 3 and 4 are registered. The conditions on `status` must repeat those of the partial
- * indexes word for word. */
+/* Selects the filing fields that the court's lists need. Filings in states 1 and 2 await
+ * acceptance, and those in 3 and 4 are registered. The conditions on `status` must match the
+ * definitions of the partial indexes word for word, or SQLite cannot use those indexes. */
 #define SELECT_ROWS                                                                                \
     "SELECT id, place, state, accept_by, about_id IS NOT NULL,"                                    \
     " CASE WHEN state <= 2 THEN EXISTS (SELECT 1 FROM case_link WHERE filed_id = f.id) END,"       \
@@ -25,14 +25,14 @@
 static struct filing_list_row read_filing_list_row(const struct statement *q)
 {
     return (struct filing_list_row){.id = column_i64(q, 0),
-                                    .place = column_u64(q, 1),
-                                    .state = (enum court_state)column_i64(q, 2),
-                                    .accept_by = column_i64(q, 3),
-                                    .is_request = column_i64(q, 4) != 0,
+                                    .change_number = column_u64(q, 1),
+                                    .state = (enum court_filing_state)column_i64(q, 2),
+                                    .review_deadline_day = column_i64(q, 3),
+                                    .is_follow_up = column_i64(q, 4) != 0,
                                     .is_approved = column_i64(q, 5) != 0,
-                                    .owes_notice = column_i64(q, 6) != 0,
-                                    .has_request = column_i64(q, 7) != 0,
-                                    .owes_paper = column_i64(q, 11) != 0,
+                                    .is_acceptance_notice_due = column_i64(q, 6) != 0,
+                                    .has_pending_follow_up = column_i64(q, 7) != 0,
+                                    .has_unfetched_document = column_i64(q, 11) != 0,
                                     .was_referred = column_i64(q, 8) != 0,
                                     .was_appealed = column_i64(q, 9) != 0};
 }
@@ -44,41 +44,42 @@ enum gz_err filing_list_row_get(struct db *db, int64_t id, struct filing_list_ro
     return GZ_OK;
 }
 
-/* --- the index -------------------------------------------------------------------------------- */
-
 struct filing_list_index_entry {
     struct filing_list_row row;
     char                   court[FILING_COURT_MAX + 1];
 };
 struct filing_list_index {
-    pthread_mutex_t turn;  /* Serialises updates, so that older data never replaces newer data. */
-    uint64_t        place; /* The index includes all changes to filings up to this change number. */
-    struct buf      rows;  /* An array of struct filing_list_index_entry, indexed by filing ID. */
+    pthread_mutex_t
+        update_lock; /* Serialises updates, so that older data never replaces newer data. */
+    uint64_t
+        change_number; /* The index includes all changes to filings up to this change number. */
+    struct buf rows;   /* An array of struct filing_list_index_entry, indexed by filing ID. */
 };
 
 enum gz_err filing_list_index_new(struct filing_list_index **out)
 {
     *out = calloc(1, sizeof **out);
     if (*out == NULL) return GZ_MEMORY;
-    (void)pthread_mutex_init(&(*out)->turn, NULL);
+    (void)pthread_mutex_init(&(*out)->update_lock, NULL);
     return GZ_OK;
 }
 
 void filing_list_index_free(struct filing_list_index **index)
 {
     if (*index == NULL) return;
-    (void)pthread_mutex_destroy(&(*index)->turn);
+    (void)pthread_mutex_destroy(&(*index)->update_lock);
     buf_fini(&(*index)->rows);
     free(*index);
     *index = NULL;
 }
 
-static enum gz_err put_indexed_row(struct buf *rows, const struct filing_list_index_entry *one)
+static enum gz_err store_index_entry_by_filing_id(struct buf                           *rows,
+                                                  const struct filing_list_index_entry *entry)
 {
     static const struct filing_list_index_entry unused;
-    const size_t                                at = (size_t)one->row.id * sizeof *one;
+    const size_t                                at = (size_t)entry->row.id * sizeof *entry;
     while (rows->n <= at) TRY(buf_add(rows, (struct bytes){(const void *)&unused, sizeof unused}));
-    memcpy(rows->p + at, one, sizeof *one);
+    memcpy(rows->p + at, entry, sizeof *entry);
     return GZ_OK;
 }
 
@@ -87,28 +88,30 @@ enum gz_err filing_list_index_update(struct filing_list_index *index, struct db 
     static const char sql[] = SELECT_ROWS " WHERE id IN (SELECT id FROM filed WHERE place > ?1"
                                           " UNION ALL SELECT about_id FROM filed WHERE place > ?1)";
     uint64_t          last;
-    TURN_TAKE(index->turn);
-    TRY(filing_row_last_change_number(db, &last));
-    if (last < index->place) index->place = index->rows.n = 0; /* The database was restored. */
-    if (last == index->place) return GZ_OK;
-    DB_QUERY(q, db, sql, index->place);
+    TURN_TAKE(index->update_lock);
+    TRY(filing_row_max_change_number(db, &last));
+    /* The database was restored from a backup, so rebuild the index. */
+    if (last < index->change_number) index->change_number = index->rows.n = 0;
+    if (last == index->change_number) return GZ_OK;
+    DB_QUERY(q, db, sql, index->change_number);
     DB_EACH_ROW(q) {
         struct filing_list_index_entry one = {.row = read_filing_list_row(&q)};
         TRY(column_text(&q, 10, one.court, sizeof one.court));
-        TRY(put_indexed_row(&index->rows, &one));
+        TRY(store_index_entry_by_filing_id(&index->rows, &one));
     }
-    index->place = last;
+    index->change_number = last;
     return GZ_OK;
 }
 
 enum { ROWS_COPIED_AT_ONCE = 256 };
 
-/* Copies the next matching rows from *id on, so that no visitor runs under the lock. */
+/* Copies the next index rows of this court and these states into `out`, starting at filing *id. The
+ * caller can then visit them without holding the index's lock. */
 static size_t copy_matching_rows(struct filing_list_index *index, struct bytes court,
                                  struct filing_state_range states, size_t *id,
                                  struct filing_list_row *out)
 {
-    TURN_TAKE(index->turn);
+    TURN_TAKE(index->update_lock);
     const struct filing_list_index_entry *rows = (const void *)index->rows.p;
     size_t                                n = 0;
     for (; *id < index->rows.n / sizeof *rows && n < ROWS_COPIED_AT_ONCE; ++*id) {

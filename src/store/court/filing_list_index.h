@@ -1,30 +1,33 @@
-/* The fields by which a court's lists filter and sort filings. An in-memory index holds these rows
- * and rereads only the filings whose change number (`place`) has advanced. Code that changes one of
- * these fields must therefore call filing_row_set, for the filing or its follow-up request, in the
- * same transaction. */
+/* The fields by which a court's lists filter and sort filings. An in-memory index holds these rows,
+ * and rereads a filing only when its change number has grown. Code that changes one of these fields
+ * must therefore call filing_row_update in the same transaction, for the filing or for one of its
+ * follow-up filings. */
 #pragma once
-#include "litigation/court_state.h"
+#include "litigation/court_filing_state.h"
 #include "store/db/db.h"
 
 struct filing_list_row {
-    int64_t          id;
-    uint64_t         place; /* The filing's change number, which grows with each change. */
-    enum court_state state;
-    /* The court's deadline for reviewing the filing, as a day number, or 0. */
-    int64_t          accept_by;
-    bool             is_request; /* This is a follow-up filing in an existing suit. */
-    /* The suit is still under review, but a clerk has approved it for the case system. */
-    bool             is_approved;
-    /* The suit is registered, but its filer has not yet received the acceptance notice. */
-    bool             owes_notice;
-    bool             has_request; /* A follow-up filing in this suit is waiting. */
-    /* The suit has ended early, and a court document could not yet be fetched from the case
+    int64_t  id;
+    uint64_t change_number; /* The filing's change number, which grows with each change. */
+    enum court_filing_state state;
+    /* The court's deadline for reviewing the filing, as a count of days (date_to_days), or 0 if
+     * there is none. */
+    int64_t                 review_deadline_day;
+    bool                    is_follow_up; /* This is a follow-up filing in an existing suit. */
+    /* The suit is still under review, but a clerk has approved sending it to the courts' case
      * system. */
-    bool             owes_paper;
+    bool                    is_approved;
+    /* The suit is registered, but its filer has not yet received the acceptance notice. */
+    bool                    is_acceptance_notice_due;
+    /* A later filing in this suit, such as a motion, is still pending. */
+    bool                    has_pending_follow_up;
+    /* The suit has ended early, and one of its court documents is still to be fetched from the
+     * courts' case system. */
+    bool                    has_unfetched_document;
     /* The filing was at some time referred to a judge. Its status JSON has the outcome. */
-    bool             was_referred;
-    /* The suit was at some time appealed. Its docket has the outcome. */
-    bool             was_appealed;
+    bool                    was_referred;
+    /* The suit has been appealed at some time. The appeal's outcome is in the suit's docket. */
+    bool                    was_appealed;
 };
 /* Reads one filing's list fields from the database. Returns GZ_MISSING if there is no such
  * filing. */
@@ -32,14 +35,15 @@ enum gz_err filing_list_row_get(struct db *db, int64_t id, struct filing_list_ro
 
 typedef enum gz_err (*filing_list_row_visitor)(void *ctx, const struct filing_list_row *r);
 struct filing_state_range {
-    enum court_state first, last;
+    enum court_filing_state first, last;
 };
 
 struct filing_list_index;
 enum gz_err filing_list_index_new(struct filing_list_index **out);
-void        filing_list_index_free(struct filing_list_index **index); /* Use with DEFER. */
-/* Any thread may call filing_list_index_update and filing_list_index_each, but never inside a
- * transaction that has written. */
+/* Destructor, for scope-exit cleanup with DEFER. */
+void        filing_list_index_free(struct filing_list_index **index);
+/* Brings the index up to date with the database. Any thread may call this and
+ * filing_list_index_each, but not inside a transaction that has uncommitted writes. */
 enum gz_err filing_list_index_update(struct filing_list_index *index, struct db *db);
 /* Updates the index and visits a court's filings in these states, in the order of their IDs. */
 enum gz_err filing_list_index_each(struct filing_list_index *index, struct db *db,

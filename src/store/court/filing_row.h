@@ -1,43 +1,44 @@
-/* The filings that the court has received. The reference, the receipt and the submitted JSON (the
- * "line") never change. `status` is the complete JSON that the API returns, and the other fields
- * repeat parts of it for searching. */
+/* The filings that the court has received. A filing's reference, receipt and submitted JSON never
+ * change. `status` is the complete JSON that the API returns, and the other fields repeat parts of
+ * it for searching. */
 #pragma once
 #include "base/buf.h"
 #include "core/crypto/hash.h"
 #include "core/entry.h"
-#include "litigation/court_state.h"
-#include "litigation/filing.h"
+#include "litigation/court_filing_state.h"
+#include "litigation/court_filing_json.h"
 #include "store/db/db.h"
 
 struct filing_row {
-    int64_t          id, filer_id;
-    int64_t          about_id; /* The filing that this one follows up, or 0. */
-    char             reference[FILING_REFERENCE_MAX + 1], kind[FILING_CODE_MAX + 1];
-    char             court[FILING_COURT_MAX + 1]; /* The court that currently has the filing. */
-    char             receipt_id[ENTRY_ID_SIZE + 1];
-    struct hash      sm3; /* The hash of the submitted JSON. */
-    enum court_state state;
-    /* `place` is the change number, which orders the changes of all filings and is based on the
-     * time in ms. */
-    uint64_t         version, place;
-    int64_t          received_ms;
-    /* The court's deadline for reviewing the filing, as a day number, or 0. */
-    int64_t          accept_by;
-    struct buf       status;
+    int64_t     id, filer_id;
+    int64_t     parent_filing_id; /* The filing that this one follows up, or 0. */
+    char        reference[FILING_REFERENCE_MAX + 1], kind[FILING_CODE_MAX + 1];
+    char        court[FILING_COURT_MAX + 1]; /* The court that currently has the filing. */
+    char        receipt_id[ENTRY_ID_SIZE + 1];
+    struct hash sm3; /* The hash of the submitted JSON. */
+    enum court_filing_state state;
+    /* `version` grows with each change to this filing. change_number orders the changes of all
+     * filings, and is based on the time in milliseconds. */
+    uint64_t                version, change_number;
+    int64_t                 received_ms;
+    /* The court's deadline for reviewing the filing, as a count of days (date_to_days), or 0 if
+     * there is none. */
+    int64_t                 review_deadline_day;
+    struct buf              status;
 };
-void filing_row_fini(struct filing_row *f); /* Use with DEFER. */
+void filing_row_fini(struct filing_row *f); /* Destructor, for scope-exit cleanup with DEFER. */
 
-/* Adds the filing and sets f->id. The change number f->place is raised, if necessary, above all
- * other change numbers. line is the encrypted JSON. GZ_CONFLICT: the reference is taken. Requires a
- * transaction. */
-enum gz_err filing_row_add(struct db *db, struct filing_row *f, struct bytes line);
-/* Updates state, version, court, accept_by and status, and raises the change number f->place above
- * all other change numbers. Requires a transaction. */
-enum gz_err filing_row_set(struct db *db, struct filing_row *f);
+/* Adds the filing and sets f->id. f->change_number is raised, if necessary, above those of all
+ * other filings. The last argument is the submitted JSON, encrypted. GZ_CONFLICT: the reference is
+ * taken. Requires a transaction. */
+enum gz_err filing_row_add(struct db *db, struct filing_row *f, struct bytes encrypted_json);
+/* Updates the filing's state, version, court, review deadline and status, and raises
+ * f->change_number above all other change numbers. Requires a transaction. */
+enum gz_err filing_row_update(struct db *db, struct filing_row *f);
 /* Finds a filing by its filer and reference. This function and filing_row_get_by_id return
  * GZ_MISSING if there is no such filing. */
-enum gz_err filing_row_get(struct db *db, int64_t filer_id, struct bytes reference,
-                           struct filing_row *out);
+enum gz_err filing_row_get_by_reference(struct db *db, int64_t filer_id, struct bytes reference,
+                                        struct filing_row *out);
 enum gz_err filing_row_get_by_id(struct db *db, int64_t id, struct filing_row *out);
 /* filing_row_get_submitted_json appends a filing's encrypted JSON to *out.
  * filing_row_find_by_json_hash finds a filing by the SM3 digest of that JSON. */
@@ -49,11 +50,13 @@ typedef enum gz_err (*filing_row_visitor)(void *ctx, const struct filing_row *f)
 /* Visits a filer's filings whose change number is above `after`, in that order. */
 enum gz_err filing_row_list_changed_after(struct db *db, int64_t filer_id, uint64_t after,
                                           size_t limit, filing_row_visitor visit, void *ctx);
-/* Returns the highest change number, or 0 if there are no filings. */
-enum gz_err filing_row_last_change_number(struct db *db, uint64_t *out);
+/* Returns the change number (a counter over all filings) of the most recently changed filing, or 0
+ * if there are no filings. */
+enum gz_err filing_row_max_change_number(struct db *db, uint64_t *out);
 /* Visits a court's filings in one state, oldest first. An empty court means all courts. */
-enum gz_err filing_row_in_state(struct db *db, struct bytes court, enum court_state state,
-                                filing_row_visitor visit, void *ctx);
+enum gz_err filing_row_list_in_state(struct db *db, struct bytes court,
+                                     enum court_filing_state state, filing_row_visitor visit,
+                                     void *ctx);
 /* Visits a court's filings that a clerk has ever referred to a judge. */
 enum gz_err filing_row_list_referred_to_judge(struct db *db, struct bytes court,
                                               filing_row_visitor visit, void *ctx);
@@ -61,20 +64,24 @@ enum gz_err filing_row_list_referred_to_judge(struct db *db, struct bytes court,
  * restore left in doubt: those with lost docket entries (lost_docket_entry.h) and those that may be
  * the resubmission of an already registered case (case_lost_in_restore.h). GZ_MISSING: there is
  * none. */
-enum gz_err filing_row_find_review_overdue(struct db *db, int64_t day, struct filing_row *out);
+enum gz_err filing_row_find_past_review_deadline(struct db *db, int64_t day,
+                                                 struct filing_row *out);
 /* Returns the newest filing received before before_ms. GZ_MISSING: there is none. */
-enum gz_err filing_row_newest(struct db *db, int64_t before_ms, struct filing_row *out);
+enum gz_err filing_row_newest_before(struct db *db, int64_t before_ms, struct filing_row *out);
 /* Visits the filings with this reference. Different filers may use the same reference. */
-enum gz_err filing_row_by_reference(struct db *db, struct bytes reference, filing_row_visitor visit,
-                                    void *ctx);
+enum gz_err filing_row_list_by_reference(struct db *db, struct bytes reference,
+                                         filing_row_visitor visit, void *ctx);
 /* Finds a filing by its receipt ID. GZ_MISSING: there is none. */
-enum gz_err filing_row_of_receipt(struct db *db, struct bytes receipt_id, struct filing_row *out);
+enum gz_err filing_row_get_by_receipt_id(struct db *db, struct bytes receipt_id,
+                                         struct filing_row *out);
 /* Visits the follow-up filings of filing `id`, oldest first. */
-enum gz_err filing_row_follow_ups(struct db *db, int64_t id, filing_row_visitor visit, void *ctx);
-/* Returns the oldest follow-up filing of about_id that is still `received` and has this kind. An
- * empty kind matches any. GZ_MISSING: there is none. */
-enum gz_err filing_row_oldest_open_follow_up(struct db *db, int64_t about_id, struct bytes kind,
-                                             struct filing_row *out);
+enum gz_err filing_row_list_follow_ups(struct db *db, int64_t id, filing_row_visitor visit,
+                                       void *ctx);
+/* Returns the oldest follow-up filing of this kind in the suit parent_filing_id that is still in
+ * the state `received`. An empty kind matches any. GZ_MISSING: there is none. */
+enum gz_err filing_row_oldest_pending_follow_up(struct db *db, int64_t parent_filing_id,
+                                                struct bytes kind, struct filing_row *out);
 /* Returns the first filing with an ID above `after` that has unverified evidence. GZ_MISSING: there
  * is none. */
-enum gz_err filing_row_next_unverified(struct db *db, int64_t after, struct filing_row *out);
+enum gz_err filing_row_next_with_unverified_evidence(struct db *db, int64_t after,
+                                                     struct filing_row *out);

@@ -5,10 +5,12 @@
 
 /* Replaces this account's findings in the suit. Requires a transaction. */
 enum gz_err judge_findings_set(struct db *db, int64_t filed_id, struct bytes account,
-                               struct bytes sealed);
-/* Appends the encrypted findings to *sealed. GZ_MISSING: the account has drafted none. */
+                               struct bytes encrypted_findings);
+/* Appends the encrypted findings to *encrypted_findings. GZ_MISSING: the account has drafted none.
+ */
 enum gz_err judge_findings_get(struct db *db, int64_t filed_id, struct bytes account,
-                               struct buf *sealed);
+                               struct buf *encrypted_findings);
 /* Visits the findings of every account in the suit. */
 enum gz_err judge_findings_each(struct db *db, int64_t filed_id,
-                                enum gz_err (*visit)(void *ctx, struct bytes sealed), void *ctx);
+                                enum gz_err (*visit)(void *ctx, struct bytes encrypted_findings),
+                                void *ctx);

@@ -1,32 +1,33 @@
 #include "store/court/lost_docket_entry.h"
 
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 
 void lost_docket_entry_fini(struct lost_docket_entry *t)
 {
-    buf_fini(&t->told);
+    buf_fini(&t->reported_json);
 }
 
 enum gz_err lost_docket_entry_add(struct db *db, const struct lost_docket_entry *t)
 {
     static const char sql[] = "INSERT INTO told_entry (filed_id, sm3, told, state)"
                               " VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING";
-    return DB_RUN(db, sql, t->filed_id, BLOB(BYTES_OF(t->sm3.b)), buf_bytes(&t->told),
-                  LOST_ENTRY_WAITS);
+    return DB_RUN(db, sql, t->filed_id, BLOB(BYTES_OF(t->sm3.b)), buf_bytes(&t->reported_json),
+                  LOST_ENTRY_PENDING);
 }
 
-/* `state = 1` must stay a literal, to match the partial index told_entry_waiting. */
-enum gz_err lost_docket_entry_next(struct db *db, int64_t filed_id, int64_t after,
-                                   struct lost_docket_entry *out)
+/* The query must contain the literal `state = 1` (pending), and not a parameter, or SQLite cannot
+ * use the partial index on pending entries. */
+enum gz_err lost_docket_entry_next_pending(struct db *db, int64_t filed_id, int64_t after_id,
+                                           struct lost_docket_entry *out)
 {
     static const char sql[] = "SELECT id, sm3, told FROM told_entry WHERE state = 1"
                               " AND filed_id = ? AND id > ? ORDER BY id LIMIT 1";
-    DB_FIRST_ROW(q, db, sql, filed_id, after);
+    DB_FIRST_ROW(q, db, sql, filed_id, after_id);
     out->id = column_i64(&q, 0);
     out->filed_id = filed_id;
-    out->told.n = 0;
+    out->reported_json.n = 0;
     TRY(column_hash(&q, 1, out->sm3.b));
-    return buf_add(&out->told, column_bytes(&q, 2));
+    return buf_add(&out->reported_json, column_bytes(&q, 2));
 }
 
 enum gz_err lost_docket_entry_set_state(struct db *db, int64_t id,
@@ -35,8 +36,8 @@ enum gz_err lost_docket_entry_set_state(struct db *db, int64_t id,
     return DB_RUN(db, "UPDATE told_entry SET state = ? WHERE id = ?", state, id);
 }
 
-enum gz_err list_filings_with_lost_entries(struct db *db, struct bytes court,
-                                           filing_row_visitor visit, void *ctx)
+enum gz_err list_filings_with_lost_docket_entry(struct db *db, struct bytes court,
+                                                filing_row_visitor visit, void *ctx)
 {
     static const char sql[] = "SELECT f.id FROM (SELECT DISTINCT filed_id FROM told_entry"
                               " WHERE state = 1) t JOIN filed f ON f.id = t.filed_id"

@@ -6,9 +6,10 @@
 
 struct seen_case_event {
     int64_t     filed_id;
-    struct hash mark; /* A keyed hash of the event's content. */
-    /* When the event scheduled a hearing. 0 for other events, or if unknown. */
-    int64_t     hearing_set_s;
+    struct hash content_hash; /* A keyed hash of the event's content. */
+    /* The time at which the event scheduled a hearing, in seconds. 0 if it scheduled none, or if
+     * the time is unknown. */
+    int64_t     hearing_scheduled_s;
 };
 /* Records an event, and sets *is_new if the suit had not received it. Requires a transaction. */
 enum gz_err seen_case_event_add(struct db *db, const struct seen_case_event *e, bool *is_new);

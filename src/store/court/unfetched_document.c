@@ -1,14 +1,14 @@
 #include "store/court/unfetched_document.h"
 
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 
 #define COLUMNS "filed_id, entry_code, entry_ms, number, slot, name, kind, next_ms"
 
 enum gz_err unfetched_document_add(struct db *db, const struct unfetched_document *p)
 {
     return DB_RUN(db, "INSERT INTO owed_paper (" COLUMNS ") VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
-                  p->filed_id, p->entry_code, p->entry_ms, p->number, p->slot, p->name, p->kind,
-                  p->next_ms);
+                  p->filed_id, p->entry_code, p->entry_ms, p->case_system_id, p->slot, p->name,
+                  p->decision_kind, p->next_ms);
 }
 
 enum gz_err unfetched_document_postpone(struct db *db, int64_t id, int64_t next_ms)
@@ -28,10 +28,10 @@ static enum gz_err read_unfetched_document(struct statement *q, struct unfetched
                                        .entry_ms = column_i64(q, 2),
                                        .next_ms = column_i64(q, 7)};
     TRY(column_text(q, 1, out->entry_code, sizeof out->entry_code));
-    TRY(column_text(q, 3, out->number, sizeof out->number));
+    TRY(column_text(q, 3, out->case_system_id, sizeof out->case_system_id));
     TRY(column_text(q, 4, out->slot, sizeof out->slot));
     TRY(column_text(q, 5, out->name, sizeof out->name));
-    return column_text(q, 6, out->kind, sizeof out->kind);
+    return column_text(q, 6, out->decision_kind, sizeof out->decision_kind);
 }
 
 enum gz_err unfetched_document_next_in_suit(struct db *db, int64_t filed_id, int64_t after,

@@ -8,14 +8,14 @@ enum { UNFETCHED_WORD_MAX = 64, UNFETCHED_NUMBER_MAX = 128, UNFETCHED_NAME_MAX =
 struct unfetched_document {
     int64_t id, filed_id;
     /* The code and the time of the docket entry that the document belongs to. The code is "" if the
-     * event made no docket entry. */
+     * document has no docket entry. */
     char    entry_code[UNFETCHED_WORD_MAX + 1];
     int64_t entry_ms;
     /* The document's ID in the case system; "" if that ID is unusable. */
-    char    number[UNFETCHED_NUMBER_MAX + 1];
+    char    case_system_id[UNFETCHED_NUMBER_MAX + 1];
     char    slot[UNFETCHED_WORD_MAX + 1], name[UNFETCHED_NAME_MAX + sizeof ".pdf"];
     /* The kind of decision, as in a court.decision record; "" if the document is no decision. */
-    char    kind[UNFETCHED_WORD_MAX + 1];
+    char    decision_kind[UNFETCHED_WORD_MAX + 1];
     int64_t next_ms;
 };
 /* unfetched_document_add queues a document that could not be fetched, and ignores p->id. Adding,

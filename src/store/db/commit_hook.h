@@ -1,4 +1,5 @@
-/* Lets the audit log add its lines to the transactions that a request's thread commits. */
+/* A per-thread hook around database commits. The audit log uses it to write its lines in the same
+ * transaction as the request that they describe. */
 #pragma once
 #include "store/db/db_pool.h"
 

@@ -12,16 +12,17 @@ typedef enum gz_err (*db_bulk_step)(void *ctx, size_t i);
  * flushes the buffer and ends the buffering. */
 enum gz_err db_write_many(struct db *db, size_t n, db_bulk_step write, void *ctx);
 
-/* Prefetches the rows that the caller is about to read. It does nothing on SQLite. It calls read,
- * which must not write, for each i below n as a dry run. A query that is not prefetched yet fails
- * there with GZ_BUSY. If read returns GZ_BUSY, it is called again after all such queries were sent
- * together. A result stays cached until the next db_read_ahead, the end of the transaction, or a
- * write to one of its tables; writes by triggers are not detected. No statement of db may be open
- * during the call. */
+/* Prefetches from PostgreSQL the rows that the caller is about to read. It does nothing on SQLite.
+ * It calls `read`, which must not write, for each i below n as a dry run. There, a query that is
+ * not prefetched yet is collected and fails with GZ_BUSY. The collected queries are sent together,
+ * and each call that failed in this way is repeated.
+ * A result stays cached until the next db_read_ahead, the end of the transaction, or a write to one
+ * of its tables. Writes by triggers are not detected. No statement of db may be open during the
+ * call. */
 enum gz_err db_read_ahead(struct db *db, size_t n, db_bulk_step read, void *ctx);
 
-/* Calls read for each i below n until one call fails. Outside a transaction it first prefetches
- * with a dry run of foresee, so read may see data as old as the start of this call. Neither
- * callback may write. */
+/* Calls `read` for each i below n until one call fails. On PostgreSQL and outside a transaction, it
+ * first calls the callback `foresee` in a dry run, to learn which rows to prefetch. `read` may
+ * therefore see data as old as the start of this call. Neither callback may write. */
 enum gz_err db_read_many(struct db *db, size_t n, db_bulk_step foresee, db_bulk_step read,
                          void *ctx);

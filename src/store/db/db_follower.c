@@ -3,16 +3,16 @@
 #include "store/db/statement.h"
 #include "store/db/wal.h"
 
-static void assign_follower_to_databases(struct db *db, struct db_follower *f)
+static void attach_backup_follower_to_databases(struct db *db, struct db_follower *f)
 {
     *write_turn_follower(db->turn) = f;
     if (db->identity != NULL) *write_turn_follower(db->identity->turn) = f;
 }
 
-void db_set_follower(struct db *db, struct db_follower *f)
+void db_set_backup_follower(struct db *db, struct db_follower *f)
 {
     assert(db->pool == NULL && db_follower(db) == NULL);
-    assign_follower_to_databases(db, f);
+    attach_backup_follower_to_databases(db, f);
     db->owns_follower = true;
 }
 
@@ -32,8 +32,8 @@ enum gz_err db_follower_note(struct db_follower *f, const char *path)
     return f == NULL ? GZ_OK : f->note_file(f, path);
 }
 
-/* Stops SQLite from checkpointing and deleting the WAL when the last connection closes, because the
- * follower may not have copied all of it. */
+/* Stops SQLite from checkpointing and deleting the WAL when the last connection closes, because
+ * some of it may not yet be copied to the backup disk. */
 static void disable_wal_checkpoint_on_close(const struct db *db)
 {
     if (db != NULL && db->c != NULL)
@@ -48,7 +48,7 @@ void db_close_follower(struct db *db)
         disable_wal_checkpoint_on_close(db);
         disable_wal_checkpoint_on_close(db->identity);
     }
-    assign_follower_to_databases(db, NULL);
+    attach_backup_follower_to_databases(db, NULL);
     db->owns_follower = false;
     f->close(f);
 }

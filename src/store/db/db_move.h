@@ -11,7 +11,7 @@ enum { DB_MOVE_PROGRESS_ROWS = 1000 };
 struct db_move {
     struct db *from, *to;
     void      *ctx;
-    void (*progress)(void *ctx, uint64_t rows, uint64_t whole);
+    void (*progress)(void *ctx, uint64_t rows, uint64_t total_rows);
     struct buf *why;
 };
 
@@ -19,10 +19,11 @@ struct db_move {
  * used for other writes afterwards. GZ_CONFLICT: the tables differ, or a newer program has upgraded
  * `from`. */
 enum gz_err db_move_begin(const struct db_move *m);
-/* Copies the rows into each unused store of `to`, without firing triggers. A store that already has
- * data is left unchanged and sets *was_used. If it then compares equal, it comes from an earlier
- * move that was killed after its commit. */
-enum gz_err db_move_copy(const struct db_move *m, bool *was_used);
+/* Copies the business and the identity data to the target database, without firing triggers. If the
+ * target already has data in one of these two parts, that part is left unchanged and
+ * *target_had_data is set. Data that equals the source's comes from an earlier copy that was killed
+ * after its commit. */
+enum gz_err db_move_copy_rows(const struct db_move *m, bool *target_had_data);
 
 struct db_comparison_totals {
     uint64_t tables, rows; /* The numbers of tables and rows in the source database. */

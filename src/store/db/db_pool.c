@@ -16,8 +16,6 @@ struct db_pool {
     struct db      *idle;
 };
 
-/* --- connections ------------------------------------------------------------------------------ */
-
 static void return_connection_to_pool(struct db_pool *p, struct db *connection)
 {
     pthread_mutex_lock(&p->lock);
@@ -40,7 +38,7 @@ static struct db *take_idle_connection(struct db_pool *p, int64_t wait_ms)
     return connection;
 }
 
-static enum gz_err take_connection(struct db_pool *p, struct db **out)
+static enum gz_err borrow_or_open_read_connection(struct db_pool *p, struct db **out)
 {
     *out = take_idle_connection(p, 0);
     if (*out != NULL || db_open_beside(p->writer, out) == GZ_OK) return GZ_OK;
@@ -81,10 +79,8 @@ void db_pool_close(struct db_pool **pool)
     *pool = NULL;
 }
 
-/* --- sessions --------------------------------------------------------------------------------- */
-
-/* Allocates a session that shares the writer's write lock and WAL descriptor. NULL: out of
- * memory. */
+/* Allocates a pool session, which shares the write lock and the WAL file descriptor of the
+ * connection `writer`. Returns NULL if memory runs out. */
 static struct db *allocate_pool_session(struct db_pool *p, struct db *writer)
 {
     struct db *s = malloc(sizeof *s);
@@ -118,7 +114,7 @@ enum gz_err db_borrow(struct db *db, struct db **connection)
     *connection = db;
     if (s == NULL) return GZ_OK;
     if (s->borrowed_n == 0) {
-        TRY(take_connection(s->pool, &s->borrowed));
+        TRY(borrow_or_open_read_connection(s->pool, &s->borrowed));
         if (s->is_over != NULL) db_read_until(s->borrowed, s->is_over);
     }
     s->borrowed_n++;

@@ -1,12 +1,10 @@
 /* The database connection pool of a running process. Each request or job opens a session, which is
- * used like any other struct db. A session runs its transactions on the pool's single writer, and
- * borrows a reading connection only while a statement is open. Code that waits between statements,
- * for a court, a user or an upload, therefore holds no connection.
- *
- * A session does not wait for a connection: if none is idle, the pool opens another and keeps it.
- * The pool's size is thus the peak number of concurrent readers, which the thread count bounds. A
- * smaller limit could deadlock: readers that wait mid-query for a lock or the key gate could hold
- * every connection while the lock's owner needs one. */
+ * used like any other struct db. A session runs its transactions on the pool's single writing
+ * connection, and borrows a reading connection only while a statement is open. Code that waits
+ * between statements therefore holds no connection.
+ * If no reading connection is idle, the pool opens another and keeps it, so only the number of
+ * threads limits its size. A smaller limit could deadlock: readers that wait for a lock in the
+ * middle of a query could hold every connection while the lock's owner needs one. */
 #pragma once
 #include "store/db/db.h"
 

@@ -5,7 +5,7 @@
 #include "base/refusal.h"
 #include "host/host.h"
 #include "store/db/migration.h"
-#include "store/db/pg_link.h"
+#include "store/db/pg_reconnecting_link.h"
 #include "store/db/pg_schema.h"
 #include "store/db/pg_transaction.h"
 
@@ -16,14 +16,14 @@ static enum gz_err report_database_url_error(struct buf *why, enum gz_err e, con
 
 /* Checks the database's encoding, collation and ownership. Texts must sort bytewise, as on SQLite,
  * because range queries and cursors depend on that. */
-static enum gz_err check_database(struct pg_link *link, struct buf *why)
+static enum gz_err check_encoding_and_privileges(struct pg_link *link, struct buf *why)
 {
     static const char sql[] =
         "SELECT current_setting('server_encoding') = 'UTF8' AND datlocprovider <> 'i' AND"
         " datcollate IN ('C', 'POSIX'), has_database_privilege(oid, 'CREATE')"
         " FROM pg_database WHERE datname = current_database()";
     DEFER(pg_result_free) PGresult *r = NULL;
-    TRY(pg_link_run(link, sql, &r));
+    TRY(pg_link_run_sql(link, sql, &r));
     if (PQgetvalue(r, 0, 0)[0] != 't')
         return report_database_url_error(
             why, GZ_MALFORMED,
@@ -34,17 +34,18 @@ static enum gz_err check_database(struct pg_link *link, struct buf *why)
                                      "账号须是库的属主：ALTER DATABASE 库名 OWNER TO 账号");
 }
 
-/* Checks that no other installation is connected to the database. A trial restore from backup has
- * the production URL and password, and local lock files do not protect a remote server. Sessions
- * that wait for the standby are ignored, because they may have outlived their process. */
-static enum gz_err check_sole_installation(struct pg_link *link, struct buf *why)
+/* Checks that no other installation of this program is connected to the database. A test copy
+ * restored from a backup has the production database's URL and password, and local lock files
+ * cannot keep it away from a remote server. Sessions that are waiting for PostgreSQL's standby are
+ * ignored, because their process may already have exited. */
+static enum gz_err check_no_other_installation(struct pg_link *link, struct buf *why)
 {
     static const char sql[] =
         "SELECT application_name FROM pg_stat_activity WHERE datname = current_database()"
         " AND application_name LIKE 'guzheng of %' AND wait_event IS DISTINCT FROM 'SyncRep'"
         " AND application_name <> current_setting('application_name')";
     DEFER(pg_result_free) PGresult *r = NULL;
-    TRY(pg_link_run(link, sql, &r));
+    TRY(pg_link_run_sql(link, sql, &r));
     if (PQntuples(r) == 0) return GZ_OK;
     return refusef(why, GZ_CONFLICT,
                    "database_url：另一台机器或另一个目录正在使用该库 (%s)。演练请改用其他库；"
@@ -54,12 +55,12 @@ static enum gz_err check_sole_installation(struct pg_link *link, struct buf *why
 
 /* Waits until no other installation is connected to the database. After a failover, the previous
  * process's sessions take a moment to end. */
-static enum gz_err await_sole_installation(struct pg_link *link, struct buf *why)
+static enum gz_err wait_for_other_installations_to_end(struct pg_link *link, struct buf *why)
 {
     enum { PAUSE_US = 100 * 1000 };
     const int64_t until_ms = clock_monotonic_ms() + (link->lease_epoch == 0 ? 0 : DB_BUSY_MS);
     for (const size_t before = why->n;; why->n = before) {
-        const enum gz_err e = check_sole_installation(link, why);
+        const enum gz_err e = check_no_other_installation(link, why);
         if (e != GZ_CONFLICT || clock_monotonic_ms() >= until_ms) return e;
         (void)usleep(PAUSE_US);
     }
@@ -83,7 +84,7 @@ static enum gz_err create_tables_if_missing(struct db *db)
     return db_commit(db);
 }
 
-static enum gz_err open_tables(struct db *db, enum db_access access)
+static enum gz_err create_or_check_schema(struct db *db, enum db_access access)
 {
     uint64_t owner = 0;
     TRY(pg_schema_application_id(db, &owner));
@@ -103,7 +104,7 @@ static enum gz_err open_tables(struct db *db, enum db_access access)
     return GZ_OK;
 }
 
-static const char *open_error_message(enum gz_err e)
+static const char *database_open_error_message(enum gz_err e)
 {
     switch (e) {
     case GZ_CORRUPT: return "库中是另一种进程的表，或已损坏：银行和法院平台须分别使用不同的库";
@@ -128,13 +129,13 @@ enum gz_err db_server_open(const struct db_server *server, enum db_kind kind, en
     db->has_opened_server = true;
     TRY(write_turn_new(&db->turn));
     TRY(attach_identity_database(db));
-    enum gz_err e = check_database(db->link, why);
-    if (e == GZ_OK && own.home[0] != 0) e = await_sole_installation(db->link, why);
-    if (e == GZ_OK) e = open_tables(db, access);
+    enum gz_err e = check_encoding_and_privileges(db->link, why);
+    if (e == GZ_OK && own.home[0] != 0) e = wait_for_other_installations_to_end(db->link, why);
+    if (e == GZ_OK) e = create_or_check_schema(db, access);
     if (e != GZ_OK)
         return e == GZ_MISSING || why->n > before
                    ? e
-                   : report_database_url_error(why, e, open_error_message(e));
+                   : report_database_url_error(why, e, database_open_error_message(e));
     *out = db;
     db = NULL;
     return GZ_OK;
@@ -144,7 +145,7 @@ enum gz_err db_server_open_beside(const struct db *db, struct db **out)
 {
     DEFER(db_close) struct db *other = NULL;
     TRY(db_new(db->schema, &other));
-    TRY(pg_link_open_sibling(db->link, &other->link));
+    TRY(pg_link_open_second_connection(db->link, &other->link));
     other->turn = write_turn_share(db->turn);
     TRY(attach_identity_database(other));
     *out = other;
@@ -166,6 +167,6 @@ enum gz_err db_check_lease(struct db *db)
 
 struct db_server_health db_server_health(const struct db *db)
 {
-    if (!db_is_on_server(db)) return (struct db_server_health){.state = DB_SERVER_WELL};
+    if (!db_is_on_server(db)) return (struct db_server_health){.state = DB_SERVER_HEALTHY};
     return pg_primary_health(db->writer->link->primary);
 }

@@ -5,7 +5,8 @@
  * - If the connection is lost during db_commit, the next primary is asked whether the commit took
  *   effect (GZ_OK) or not (GZ_BUSY). After DB_SERVER_PATIENCE_MS without an answer, the result is
  *   GZ_IO and the outcome is unknown.
- * - There are no files, so db_snapshot.h and wal_tail.h do not apply, and wal.h does nothing. */
+ * - There are no files, so db_snapshot.h and sqlite_wal_reader.h do not apply, and wal.h does
+ * nothing. */
 #pragma once
 #include "store/db/db.h"
 
@@ -18,8 +19,8 @@ enum {
 struct db_server {
     const char *url;           /* A libpq URL that lists every host that may become the primary. */
     const char *password_file; /* A one-line file with mode 0600. "" if no password is needed. */
-    /* Distinguishes this installation from its copies, so that only one of them is connected at a
-     * time. "" disables the check. */
+    /* An ID that distinguishes this installation of the program from copies of it, so that only one
+     * of them is connected to the database at a time. "" disables the check. */
     char        home[48];
     /* The takeover number with which this process became the active one of an active/standby pair
      * (pg_lease.h). 0 if there is no pair. */
@@ -27,7 +28,7 @@ struct db_server {
 };
 
 enum db_access {
-    DB_MAKE,    /* Creates missing tables atomically, then migrates. */
+    DB_MAKE,    /* Atomically creates the tables if missing, then runs migrations. */
     DB_MIGRATE, /* Migrates existing tables. GZ_MISSING if there are none. */
     /* Opens the database without creating or migrating tables. GZ_MISSING if there are none. */
     DB_LOOK,
@@ -47,20 +48,21 @@ bool        db_is_on_server(const struct db *db);
 enum gz_err db_check_lease(struct db *db);
 
 enum db_server_state {
-    DB_SERVER_WELL,
-    DB_SERVER_AWAY,  /* The last attempt to connect found no primary server. */
-    DB_SERVER_WAITS, /* A commit has waited over DB_SERVER_SLOW_MS, probably for a standby. */
+    DB_SERVER_HEALTHY,
+    DB_SERVER_UNREACHABLE,    /* The last attempt to connect found no primary server. */
+    DB_SERVER_COMMIT_STALLED, /* A commit has waited over DB_SERVER_SLOW_MS, probably for a standby.
+                               */
     /* The server has lost a commit that it confirmed to this process. db_begin returns GZ_IO until
      * the process is restarted. */
-    DB_SERVER_SET_BACK,
+    DB_SERVER_LOST_COMMITS,
 };
 struct db_server_health {
     enum db_server_state state;
-    int64_t              for_ms;                       /* How long the server has been unhealthy. */
+    int64_t              unhealthy_for_ms;             /* How long the server has been unhealthy. */
     char                 primary[DB_SERVER_TEXT_SIZE]; /* The host:port that answered last. */
     /* libpq's error message while no primary server is reachable. */
     char                 cause[DB_SERVER_TEXT_SIZE];
 };
 /* Returns the server's health as this pool's connections last observed it, so it changes only while
- * the database is used. Thread-safe and non-blocking. SQLite always gives DB_SERVER_WELL. */
+ * the database is used. Thread-safe and non-blocking. SQLite always gives DB_SERVER_HEALTHY. */
 struct db_server_health db_server_health(const struct db *db);

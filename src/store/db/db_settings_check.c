@@ -1,10 +1,10 @@
 #include "store/db/db_settings_check.h"
 
-#include "store/db/pg_link.h"
+#include "store/db/pg_reconnecting_link.h"
 
-static const struct server_rule {
-    bool        is_defect;
-    const char *condition, *sentence;
+static const struct postgres_setting_check {
+    bool        is_error;
+    const char *problem_condition_sql, *message;
 } rules[] = {
     {true, "current_setting('fsync') = 'off'",
      "PostgreSQL 的 fsync 是 off，断电会丢失已答复的记录：请改为 on"},
@@ -16,8 +16,8 @@ static const struct server_rule {
     {false, "current_setting('synchronous_standby_names') = ''",
      "PostgreSQL 未配置同步备库，切换到备库会丢失已答复的记录：请设置 synchronous_standby_names "
      "(docs/ops/postgres.md)"},
-    /* A database role without pg_monitor sees the names of standbys but not their state, so the
-     * next rule treats an unknown state as synchronous. */
+    /* A database role without pg_monitor can see the standbys but not whether they are synchronous.
+     * The following rule therefore counts a standby of unknown state as synchronous. */
     {false,
      "current_setting('synchronous_standby_names') <> '' AND NOT EXISTS"
      " (SELECT FROM pg_stat_replication WHERE coalesce(sync_state, '') <> 'async')",
@@ -41,44 +41,45 @@ static const struct server_rule {
 
 enum gz_err db_validate_login_settings(const struct db_server *server, struct buf *why)
 {
-    DEFER(pg_login_fini) struct pg_login login = {0};
-    return pg_login_init(server, &login, why);
+    DEFER(pg_connection_settings_fini) struct pg_connection_settings login = {0};
+    return pg_connection_settings_init(server, &login, why);
 }
 
-static enum gz_err check_server_setting(struct pg_link *link, const struct server_rule *r,
-                                        struct buf *lines)
+static enum gz_err check_server_setting(struct pg_link                      *link,
+                                        const struct postgres_setting_check *r, struct buf *lines)
 {
     DEFER(buf_fini) struct buf      sql = {0};
     DEFER(pg_result_free) PGresult *answer = NULL;
-    TRY(buf_addf(&sql, " SELECT WHERE %s%c", r->condition, 0));
-    TRY(pg_link_run(link, (const char *)sql.p, &answer));
-    return PQntuples(answer) == 0 ? GZ_OK : buf_add_all(lines, r->sentence, "\n");
+    TRY(buf_addf(&sql, " SELECT WHERE %s%c", r->problem_condition_sql, 0));
+    TRY(pg_link_run_sql(link, (const char *)sql.p, &answer));
+    return PQntuples(answer) == 0 ? GZ_OK : buf_add_all(lines, r->message, "\n");
 }
 
 /* Detects a connection pooler in transaction mode. Such a pooler gives the most recently used
  * server session to the next client, so two connections see the same backend PID. */
-static enum gz_err detect_transaction_pooler(struct pg_link *link, struct buf *defects)
+static enum gz_err detect_transaction_pooler(struct pg_link *link, struct buf *errors)
 {
     static const char                    sql[] = " SELECT pg_backend_pid()";
     DEFER(pg_link_close) struct pg_link *other = NULL;
     DEFER(pg_result_free) PGresult      *first = NULL, *second = NULL;
-    if (pg_link_open_sibling(link, &other) != GZ_OK || pg_link_run(link, sql, &first) != GZ_OK ||
-        pg_link_run(other, sql, &second) != GZ_OK ||
+    if (pg_link_open_second_connection(link, &other) != GZ_OK ||
+        pg_link_run_sql(link, sql, &first) != GZ_OK ||
+        pg_link_run_sql(other, sql, &second) != GZ_OK ||
         pg_result_first_int64(first) != pg_result_first_int64(second))
         return GZ_OK;
-    return buf_add_str(defects, PG_POOLER_ADVICE "\n");
+    return buf_add_str(errors, PG_POOLER_ADVICE "\n");
 }
 
-enum gz_err db_settings_check(const struct db_server *server, struct buf *defects,
+enum gz_err db_settings_check(const struct db_server *server, struct buf *errors,
                               struct buf *warnings, struct buf *why)
 {
     DEFER(pg_link_close) struct pg_link *link = NULL;
     TRY(pg_link_open(server, &link, why));
-    for (const struct server_rule *r = rules; r < rules + COUNT_OF(rules); r++) {
-        const enum gz_err e = check_server_setting(link, r, r->is_defect ? defects : warnings);
+    for (const struct postgres_setting_check *r = rules; r < rules + COUNT_OF(rules); r++) {
+        const enum gz_err e = check_server_setting(link, r, r->is_error ? errors : warnings);
         if (e == GZ_OK) continue;
         TRY(buf_add_str(why, "PostgreSQL 的设置读取失败：请查看其日志\n"));
         return e;
     }
-    return detect_transaction_pooler(link, defects);
+    return detect_transaction_pooler(link, errors);
 }

@@ -8,5 +8,5 @@ enum gz_err db_validate_login_settings(const struct db_server *server, struct bu
 /* Checks the server's settings without changing anything, and needs no tables. Each risky setting
  * appends its cause and remedy, in Chinese, to defects or warnings. If connecting or querying
  * fails, *why explains the error. */
-enum gz_err db_settings_check(const struct db_server *server, struct buf *defects,
+enum gz_err db_settings_check(const struct db_server *server, struct buf *errors,
                               struct buf *warnings, struct buf *why);

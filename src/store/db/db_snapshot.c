@@ -5,7 +5,7 @@
 
 #include "host/file.h"
 #include "host/host.h"
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 
 enum { PATH_SIZE = 4096, STEP_PAGES = 256 };
 
@@ -36,9 +36,9 @@ enum gz_err db_snapshot_open(struct db *db, struct db **out)
     return GZ_OK;
 }
 
-static struct db *connection_of(struct db *moment, enum db_file_choice part)
+static struct db *snapshot_connection_of_file(struct db *snapshot, enum db_file_choice file)
 {
-    return part == DB_IDENTITY ? moment->identity : moment;
+    return file == DB_IDENTITY_FILE ? snapshot->identity : snapshot;
 }
 
 static enum gz_err read_pragma(struct db *db, const char *sql, uint64_t *out)
@@ -48,11 +48,12 @@ static enum gz_err read_pragma(struct db *db, const char *sql, uint64_t *out)
     return GZ_OK;
 }
 
-enum gz_err db_snapshot_size_in_bytes(struct db *moment, enum db_file_choice part, uint64_t *bytes)
+enum gz_err db_snapshot_size_in_bytes(struct db *snapshot, enum db_file_choice file,
+                                      uint64_t *bytes)
 {
     uint64_t pages = 0, page_size = 0;
-    TRY(read_pragma(connection_of(moment, part), "PRAGMA page_count", &pages));
-    TRY(read_pragma(connection_of(moment, part), "PRAGMA page_size", &page_size));
+    TRY(read_pragma(snapshot_connection_of_file(snapshot, file), "PRAGMA page_count", &pages));
+    TRY(read_pragma(snapshot_connection_of_file(snapshot, file), "PRAGMA page_size", &page_size));
     *bytes = pages * page_size;
     return GZ_OK;
 }
@@ -64,20 +65,20 @@ static void close_sqlite_copy(sqlite3 **copy)
 
 /* Copies a database with SQLite's backup API. `from` has an open read transaction, so other commits
  * do not restart the copy. */
-static int copy_pages(sqlite3 *from, sqlite3 *to, const _Atomic bool *is_over)
+static int copy_sqlite_database(sqlite3 *from, sqlite3 *to, const _Atomic bool *is_cancelled)
 {
     sqlite3_backup *b = sqlite3_backup_init(to, "main", from, "main");
     int             code = b == NULL ? sqlite3_errcode(to) : SQLITE_OK;
     while (code == SQLITE_OK) {
-        code = *is_over ? SQLITE_INTERRUPT : sqlite3_backup_step(b, STEP_PAGES);
+        code = *is_cancelled ? SQLITE_INTERRUPT : sqlite3_backup_step(b, STEP_PAGES);
         progress_note();
     }
     const int ended = sqlite3_backup_finish(b);
     return code == SQLITE_DONE ? ended : code;
 }
 
-enum gz_err db_snapshot_copy(struct db *moment, enum db_file_choice part, const char *folder,
-                             const _Atomic bool *is_over, int *fd)
+enum gz_err db_snapshot_copy(struct db *snapshot, enum db_file_choice which_file,
+                             const char *folder, const _Atomic bool *is_cancelled, int *fd)
 {
     DEFER(file_close) int             file = -1;
     DEFER(close_sqlite_copy) sqlite3 *copy = NULL;
@@ -89,7 +90,9 @@ enum gz_err db_snapshot_copy(struct db *moment, enum db_file_choice part, const 
         code = sqlite3_exec(copy, "PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF", NULL, NULL,
                             NULL);
     (void)unlink(path);
-    if (code == SQLITE_OK) code = copy_pages(connection_of(moment, part)->c, copy, is_over);
+    if (code == SQLITE_OK)
+        code = copy_sqlite_database(snapshot_connection_of_file(snapshot, which_file)->c, copy,
+                                    is_cancelled);
     if (code == SQLITE_INTERRUPT) return GZ_BUSY;
     if (code != SQLITE_OK) {
         log_line(LOG_ERROR, "store", "the database cannot be copied: %s", sqlite3_errstr(code));

@@ -14,19 +14,17 @@
 enum { PASSWORD_MAX = 1024, OTHERS_MODE = 077, VERSION_MIN = 150000 };
 #define DEFAULT_PORT "5432"
 
-/* --- the login -------------------------------------------------------------------------------- */
-
 static enum gz_err report_login_error(struct buf *why, enum gz_err e, const char *sentence)
 {
     return refuse_all(why, e, sentence, "\n");
 }
 
-static void free_options(PQconninfoOption **options)
+static void free_libpq_options(PQconninfoOption **options)
 {
     PQconninfoFree(*options);
 }
 
-static enum gz_err add_option(struct buf *out, const char *keyword, const char *value)
+static enum gz_err append_connection_option(struct buf *out, const char *keyword, const char *value)
 {
     if (value[0] == 0) return GZ_OK;
     TRY(buf_add_all(out, keyword, "='"));
@@ -37,7 +35,7 @@ static enum gz_err add_option(struct buf *out, const char *keyword, const char *
     return buf_add_str(out, "' ");
 }
 
-static size_t count_items(const char *list)
+static size_t count_comma_separated_items(const char *list)
 {
     size_t n = list[0] != 0;
     for (const char *c = list; *c != 0; c++) n += *c == ',';
@@ -46,7 +44,7 @@ static size_t count_items(const char *list)
 
 /* Copies the first item of a comma-separated list into out and advances *list. The last item is
  * never consumed, so it repeats. Returns false if the item is too long. */
-static bool take_item(const char **list, char *out, size_t size)
+static bool take_comma_separated_item(const char **list, char *out, size_t size)
 {
     const size_t n = strcspn(*list, ",");
     (void)snprintf(out, size, "%.*s", (int)n, *list);
@@ -57,19 +55,20 @@ static bool take_item(const char **list, char *out, size_t size)
 /* Builds the list of hosts. As in libpq, a single port applies to all hosts, and an empty item in a
  * list of ports means 5432. */
 static enum gz_err split_hosts(const char *names, const char *addresses, const char *ports,
-                               struct pg_login *login)
+                               struct pg_connection_settings *login)
 {
-    const size_t names_n = count_items(names), addresses_n = count_items(addresses);
-    const size_t ports_n = count_items(ports);
+    const size_t names_n = count_comma_separated_items(names),
+                 addresses_n = count_comma_separated_items(addresses);
+    const size_t ports_n = count_comma_separated_items(ports);
     const size_t n = names_n > 0 ? names_n : addresses_n > 0 ? addresses_n : 1;
     if ((addresses_n > 0 && addresses_n != n) || (ports_n > 1 && ports_n != n)) return GZ_MALFORMED;
     login->hosts = calloc(n, sizeof *login->hosts);
     if (login->hosts == NULL) return GZ_MEMORY;
     login->hosts_n = n;
     for (struct pg_host *h = login->hosts; h < login->hosts + n; h++) {
-        if (!take_item(&names, h->name, sizeof h->name) ||
-            !take_item(&addresses, h->address, sizeof h->address) ||
-            !take_item(&ports, h->port, sizeof h->port))
+        if (!take_comma_separated_item(&names, h->name, sizeof h->name) ||
+            !take_comma_separated_item(&addresses, h->address, sizeof h->address) ||
+            !take_comma_separated_item(&ports, h->port, sizeof h->port))
             return GZ_MALFORMED;
         if (ports_n > 1 && h->port[0] == 0) strcpy(h->port, DEFAULT_PORT);
     }
@@ -78,11 +77,12 @@ static enum gz_err split_hosts(const char *names, const char *addresses, const c
 
 /* Parses the database URL. Error messages never quote the URL or libpq's message about it, because
  * it may contain a password. */
-static enum gz_err read_url(const char *url, struct pg_login *login, struct buf *why)
+static enum gz_err parse_database_url(const char *url, struct pg_connection_settings *login,
+                                      struct buf *why)
 {
-    DEFER(free_options) PQconninfoOption *options = PQconninfoParse(url, NULL);
-    const char                           *names = "", *addresses = "", *ports = "";
-    bool                                  has_database = false;
+    DEFER(free_libpq_options) PQconninfoOption *options = PQconninfoParse(url, NULL);
+    const char                                 *names = "", *addresses = "", *ports = "";
+    bool                                        has_database = false;
     for (const PQconninfoOption *o = options; o != NULL && o->keyword != NULL; o++) {
         if (o->val == NULL) continue;
         if (strstr(o->keyword, "password") != NULL)
@@ -93,7 +93,7 @@ static enum gz_err read_url(const char *url, struct pg_login *login, struct buf 
         if (strcmp(o->keyword, "host") == 0) names = o->val;
         else if (strcmp(o->keyword, "hostaddr") == 0) addresses = o->val;
         else if (strcmp(o->keyword, "port") == 0) ports = o->val;
-        else TRY(add_option(&login->options, o->keyword, o->val));
+        else TRY(append_connection_option(&login->options, o->keyword, o->val));
     }
     const enum gz_err e = has_database ? split_hosts(names, addresses, ports, login) : GZ_MALFORMED;
     if (e != GZ_MALFORMED) return e;
@@ -126,21 +126,22 @@ static enum gz_err read_password(const char *path, struct buf *out, struct buf *
     return buf_add(out, line);
 }
 
-enum gz_err pg_login_init(const struct db_server *server, struct pg_login *out, struct buf *why)
+enum gz_err pg_connection_settings_init(const struct db_server        *server,
+                                        struct pg_connection_settings *out, struct buf *why)
 {
-    DEFER(pg_login_fini) struct pg_login login = {0};
-    TRY(read_url(server->url, &login, why));
+    DEFER(pg_connection_settings_fini) struct pg_connection_settings login = {0};
+    TRY(parse_database_url(server->url, &login, why));
     TRY(buf_addf(&login.application, "guzheng%s%s%c", server->home[0] == 0 ? "" : " of ",
                  server->home, 0));
     if (server->password_file[0] != 0)
         TRY(read_password(server->password_file, &login.password, why));
     TRY(buf_add_byte(&login.password, 0));
     *out = login;
-    login = (struct pg_login){0};
+    login = (struct pg_connection_settings){0};
     return GZ_OK;
 }
 
-void pg_login_fini(struct pg_login *login)
+void pg_connection_settings_fini(struct pg_connection_settings *login)
 {
     free(login->hosts);
     login->hosts = NULL;
@@ -149,17 +150,15 @@ void pg_login_fini(struct pg_login *login)
     wiped_buf_fini(&login->password);
 }
 
-enum gz_err pg_login_connection_string(const struct pg_login *login, const struct pg_host *host,
-                                       struct buf *out)
+enum gz_err pg_build_connection_string(const struct pg_connection_settings *login,
+                                       const struct pg_host *host, struct buf *out)
 {
     TRY(buf_add(out, buf_bytes(&login->options)));
-    TRY(add_option(out, "host", host->name));
-    TRY(add_option(out, "hostaddr", host->address));
-    TRY(add_option(out, "port", host->port));
+    TRY(append_connection_option(out, "host", host->name));
+    TRY(append_connection_option(out, "hostaddr", host->address));
+    TRY(append_connection_option(out, "port", host->port));
     return buf_add_byte(out, 0);
 }
-
-/* --- results ---------------------------------------------------------------------------------- */
 
 void pg_result_free(PGresult **r)
 {
@@ -172,7 +171,7 @@ int64_t pg_result_first_int64(const PGresult *r)
     return PQntuples(r) == 0 ? 0 : strtoll(PQgetvalue(r, 0, 0), NULL, 10);
 }
 
-static int result_priority(const PGresult *r)
+static int rank_result_errors_first(const PGresult *r)
 {
     if (r == NULL || PQresultStatus(r) == PGRES_COMMAND_OK) return 0;
     return PQresultStatus(r) == PGRES_TUPLES_OK ? 1 : 2;
@@ -182,33 +181,31 @@ static enum pg_wait_result await_result(PGconn *c, int64_t until_ms)
 {
     for (;;) {
         const int unsent = PQflush(c);
-        if (unsent < 0) return PG_LOST;
+        if (unsent < 0) return PG_CONNECTION_LOST;
         if (!PQisBusy(c)) return PG_ANSWERED;
         const int64_t left_ms = until_ms - clock_monotonic_ms();
         struct pollfd socket = {.fd = PQsocket(c), .events = unsent ? POLLIN | POLLOUT : POLLIN};
-        if (poll(&socket, 1, left_ms < 0 ? 0 : (int)left_ms) == 0) return PG_LATE;
-        if (!PQconsumeInput(c)) return PG_LOST;
+        if (poll(&socket, 1, left_ms < 0 ? 0 : (int)left_ms) == 0) return PG_TIMED_OUT;
+        if (!PQconsumeInput(c)) return PG_CONNECTION_LOST;
     }
 }
 
-enum pg_wait_result pg_connection_await(PGconn *c, int64_t until_ms, PGresult **kept)
+enum pg_wait_result pg_connection_await(PGconn *c, int64_t until_ms, PGresult **result)
 {
     for (;;) {
         const enum pg_wait_result w = await_result(c, until_ms);
         if (w != PG_ANSWERED) return w;
         PGresult *r = PQgetResult(c);
-        if (r == NULL) return PQstatus(c) == CONNECTION_OK ? PG_ANSWERED : PG_LOST;
-        const bool is_better = result_priority(r) >= result_priority(*kept);
-        PQclear(is_better ? *kept : r);
-        if (is_better) *kept = r;
+        if (r == NULL) return PQstatus(c) == CONNECTION_OK ? PG_ANSWERED : PG_CONNECTION_LOST;
+        const bool is_better = rank_result_errors_first(r) >= rank_result_errors_first(*result);
+        PQclear(is_better ? *result : r);
+        if (is_better) *result = r;
     }
 }
 
-/* --- connecting ------------------------------------------------------------------------------- */
-
 static const char settings[] =
-    /* transaction_timeout exists only since PostgreSQL 17. It is disabled first, because it also
-     * limits this script. */
+    /* PostgreSQL 17 added the setting transaction_timeout. It is disabled first, because it would
+     * also limit the statements that follow here. */
     "SELECT set_config('transaction_timeout', '0', false)"
     " WHERE current_setting('transaction_timeout', true) IS NOT NULL;"
     "SET search_path = " PG_SEARCH_PATH ";"
@@ -221,8 +218,9 @@ static const char settings[] =
     "SET default_transaction_isolation = 'read committed'; SET lock_timeout = '10s';"
     "SET statement_timeout = 0; SET idle_session_timeout = 0;"
     "SET idle_in_transaction_session_timeout = 0;"
-    /* The SQL was written for SQLite's nested loops over indexes. A plan made while a table was
-     * small must not scan the whole table after it has grown. */
+    /* The program's queries were written for SQLite, which joins by nested loops over indexes.
+     * These settings make PostgreSQL do the same. Otherwise a plan cached while a table was small
+     * might scan the whole table after it has grown. */
     "SET plan_cache_mode = force_generic_plan; SET jit = off; SET enable_seqscan = off;"
     "SET enable_hashjoin = off; SET enable_mergejoin = off; SET enable_material = off;"
     "SET random_page_cost = 1.1; SET max_parallel_workers_per_gather = 0;"
@@ -233,10 +231,10 @@ static_assert(DB_BUSY_MS == 10000, "lock_timeout");
 
 /* Connects to one host. Parameters in the database URL override the default timeouts, with which an
  * unresponsive host is abandoned after about 8 seconds. */
-static PGconn *connect_host(const struct pg_login *login, const struct pg_host *host)
+static PGconn *connect_host(const struct pg_connection_settings *login, const struct pg_host *host)
 {
     DEFER(buf_fini) struct buf address = {0};
-    if (pg_login_connection_string(login, host, &address) != GZ_OK) return NULL;
+    if (pg_build_connection_string(login, host, &address) != GZ_OK) return NULL;
     const char *const pairs[][2] = {{"connect_timeout", "3"},
                                     {"keepalives_idle", "4"},
                                     {"keepalives_interval", "1"},
@@ -257,11 +255,11 @@ static PGconn *connect_host(const struct pg_login *login, const struct pg_host *
 
 /* Recognises the error from PostgreSQL forks such as openGauss, which request an authentication
  * method that libpq does not support. */
-static bool is_unsupported_auth_error(const char *words)
+static bool is_unsupported_auth_error(const char *message)
 {
-    return strstr(words, "SASL authentication mechanisms are supported") != NULL ||
-           (strstr(words, "authentication method ") != NULL &&
-            strstr(words, " not supported") != NULL);
+    return strstr(message, "SASL authentication mechanisms are supported") != NULL ||
+           (strstr(message, "authentication method ") != NULL &&
+            strstr(message, " not supported") != NULL);
 }
 
 /* Copies libpq's connection error into cause and classifies it by its English text, because libpq
@@ -270,18 +268,18 @@ static enum gz_err classify_connect_error(const PGconn *c, char cause[DB_SERVER_
 {
     static const char *const denials[] = {"authentication failed", "no password supplied",
                                           "pg_hba.conf", "does not exist", "permission denied"};
-    const char              *words = PQerrorMessage(c)[0] == 0 ? "no answer" : PQerrorMessage(c);
+    const char              *message = PQerrorMessage(c)[0] == 0 ? "no answer" : PQerrorMessage(c);
     size_t                   n = 0;
     bool                     is_hint = false; /* Hint lines begin with a tab, and are skipped. */
-    for (const char *p = words; *p != 0 && n + 1 < DB_SERVER_TEXT_SIZE; p++) {
+    for (const char *p = message; *p != 0 && n + 1 < DB_SERVER_TEXT_SIZE; p++) {
         is_hint = *p == '\t' || (is_hint && p[-1] != '\n');
         if (!is_hint) cause[n++] = (char)(*p == '\n' ? ' ' : *p);
     }
     n = text_utf8_front((struct bytes){(const uint8_t *)cause, n});
     cause[n > 0 && cause[n - 1] == ' ' ? n - 1 : n] = 0;
-    if (is_unsupported_auth_error(words)) return GZ_MALFORMED;
+    if (is_unsupported_auth_error(message)) return GZ_MALFORMED;
     for (size_t i = 0; i < COUNT_OF(denials); i++)
-        if (strstr(words, denials[i]) != NULL) return GZ_DENIED;
+        if (strstr(message, denials[i]) != NULL) return GZ_DENIED;
     return GZ_BUSY;
 }
 
@@ -296,8 +294,9 @@ void pg_connection_watch_warnings(PGconn *c, bool *was_warned)
     (void)PQsetNoticeReceiver(c, on_server_warning, was_warned);
 }
 
-enum gz_err pg_connection_open(const struct pg_login *login, const struct pg_host *host,
-                               PGconn **out, char cause[DB_SERVER_TEXT_SIZE])
+enum gz_err pg_connection_open(const struct pg_connection_settings *login,
+                               const struct pg_host *host, PGconn **out,
+                               char cause[DB_SERVER_TEXT_SIZE])
 {
     DEFER(pg_connection_close) PGconn *c = connect_host(login, host);
     DEFER(pg_result_free) PGresult    *r = NULL;
@@ -317,37 +316,38 @@ enum gz_err pg_connection_open(const struct pg_login *login, const struct pg_hos
     return GZ_OK;
 }
 
-/* Appends "host:port cause" to `all`, truncated so that the remaining hosts get an equal share of
+/* Appends "host:port cause" to `out`, truncated so that the remaining hosts get an equal share of
  * the space. */
-static void append_host_error(const struct pg_host *host, const char *words, size_t hosts_left,
-                              char all[DB_SERVER_TEXT_SIZE])
+static void append_host_error(const struct pg_host *host, const char *message, size_t hosts_left,
+                              char out[DB_SERVER_TEXT_SIZE])
 {
-    static const char lead[] = " failed: "; /* libpq repeats the host before this text. */
-    const char       *failed = strstr(words, lead);
-    const size_t      n = strlen(all), room = (DB_SERVER_TEXT_SIZE - n) / hosts_left;
-    (void)snprintf(all + n, room, "%s%s%s%s %s", n > 0 ? "; " : "",
+    static const char lead[] = " failed: "; /* In libpq's message, the cause follows this text. */
+    const char       *failed = strstr(message, lead);
+    const size_t      n = strlen(out), room = (DB_SERVER_TEXT_SIZE - n) / hosts_left;
+    (void)snprintf(out + n, room, "%s%s%s%s %s", n > 0 ? "; " : "",
                    host->name[0] != 0 ? host->name : host->address, host->port[0] != 0 ? ":" : "",
-                   host->port, failed == NULL ? words : failed + strlen(lead));
-    all[text_utf8_front(bytes_str(all))] = 0;
+                   host->port, failed == NULL ? message : failed + strlen(lead));
+    out[text_utf8_front(bytes_str(out))] = 0;
 }
 
-enum gz_err pg_connect_to_writable_host(const struct pg_login *login, size_t *at, PGconn **out,
+enum gz_err pg_connect_to_writable_host(const struct pg_connection_settings *login,
+                                        size_t *host_index, PGconn **out,
                                         char cause[DB_SERVER_TEXT_SIZE])
 {
     if (login->hosts_n == 1) return pg_connection_open(login, login->hosts, out, cause);
     enum gz_err worst = GZ_BUSY;
     cause[0] = 0;
     for (size_t tried = 0; tried < login->hosts_n; tried++) {
-        const size_t      i = (*at + tried) % login->hosts_n;
-        char              words[DB_SERVER_TEXT_SIZE] = "";
-        const enum gz_err e = pg_connection_open(login, &login->hosts[i], out, words);
+        const size_t      i = (*host_index + tried) % login->hosts_n;
+        char              host_error[DB_SERVER_TEXT_SIZE] = "";
+        const enum gz_err e = pg_connection_open(login, &login->hosts[i], out, host_error);
         if (e == GZ_OK) {
-            *at = i;
+            *host_index = i;
             cause[0] = 0;
             return GZ_OK;
         }
         if (worst == GZ_BUSY) worst = e;
-        append_host_error(&login->hosts[i], words, login->hosts_n - tried, cause);
+        append_host_error(&login->hosts[i], host_error, login->hosts_n - tried, cause);
     }
     return worst;
 }

@@ -2,7 +2,7 @@
 
 #include <stdio.h>
 
-#include "store/db/pg_dialect.h"
+#include "store/db/pg_sql_translation.h"
 #include "store/db/sql_tokenizer.h"
 
 enum { NAME_SIZE = 64 };
@@ -11,28 +11,28 @@ struct ddl_translation {
     const char *schema;
     char        table[NAME_SIZE];
     struct buf *out;
-    struct buf *before; /* SQL to run before the current statement. */
-    struct buf *behind; /* SQL to run after the current statement. */
-    struct buf *keys;   /* Foreign keys, added at the end of the script. */
+    struct buf *sql_before;   /* SQL to run before the current statement. */
+    struct buf *sql_after;    /* SQL to run after the current statement. */
+    struct buf *foreign_keys; /* Foreign keys, added at the end of the script. */
 };
 
-static void take_name(struct bytes *rest, char out[NAME_SIZE])
+static void take_sql_identifier(struct bytes *rest, char out[NAME_SIZE])
 {
-    const struct bytes name = sql_next_name(rest);
+    const struct bytes name = sql_take_identifier(rest);
     (void)snprintf(out, NAME_SIZE, "%.*s", (int)name.n, (const char *)name.p);
 }
 
-/* --- tables ----------------------------------------------------------------------------------- */
+/* --- Translating table definitions to PostgreSQL ---------------------------------------------- */
 
 /* Makes a column default to its maximum plus one, which is how SQLite numbers rows. A PostgreSQL
  * sequence would leave gaps, but the program stores ranges of records as a first ID and a count. */
-static enum gz_err add_next_id_default(const struct ddl_translation *d, const char *column)
+static enum gz_err add_max_plus_one_id_default(const struct ddl_translation *d, const char *column)
 {
-    TRY(buf_add_all(d->behind, "CREATE OR REPLACE FUNCTION next_", d->table,
+    TRY(buf_add_all(d->sql_after, "CREATE OR REPLACE FUNCTION next_", d->table,
                     "() RETURNS bigint LANGUAGE plpgsql AS 'BEGIN RETURN (SELECT coalesce(max(",
                     column, "), 0) + 1 FROM ", d->schema, ".", d->table, "); END';"));
-    return buf_add_all(d->behind, "ALTER TABLE ", d->table, " ALTER ", column, " SET DEFAULT next_",
-                       d->table, "();");
+    return buf_add_all(d->sql_after, "ALTER TABLE ", d->table, " ALTER ", column,
+                       " SET DEFAULT next_", d->table, "();");
 }
 
 /* Turns a column's length CHECK into a domain type, for speed: PostgreSQL parses a table's checks
@@ -41,10 +41,10 @@ static enum gz_err add_next_id_default(const struct ddl_translation *d, const ch
 static enum gz_err add_length_checked_column(const struct ddl_translation *d, const char *column,
                                              struct bytes rest)
 {
-    TRY(buf_add_all(d->before, "CREATE DOMAIN ", d->table, "__", column, " AS "));
-    TRY(pg_translate_sql_fragment(sql_next_token(&rest), NULL, d->before));
+    TRY(buf_add_all(d->sql_before, "CREATE DOMAIN ", d->table, "__", column, " AS "));
+    TRY(pg_translate_sql_fragment(sql_next_token(&rest), NULL, d->sql_before));
     TRY(buf_add_all(d->out, " ", column, " ", d->table, "__", column));
-    TRY(pg_translate_sql_fragment(sql_take_until(&rest, "CHECK"), NULL, d->out));
+    TRY(pg_translate_sql_fragment(sql_take_until_phrase(&rest, "CHECK"), NULL, d->out));
     DEFER(buf_fini) struct buf check = {0};
     TRY(buf_add_str(&check, " CHECK"));
     while (rest.n > 0) {
@@ -52,40 +52,42 @@ static enum gz_err add_length_checked_column(const struct ddl_translation *d, co
         TRY(buf_add(&check,
                     sql_take_phrase(&rest, column) ? BYTES_LIT("VALUE") : sql_next_token(&rest)));
     }
-    TRY(pg_translate_sql_fragment(buf_bytes(&check), NULL, d->before));
-    return buf_add_byte(d->before, ';');
+    TRY(pg_translate_sql_fragment(buf_bytes(&check), NULL, d->sql_before));
+    return buf_add_byte(d->sql_before, ';');
 }
 
 /* Translates a column definition, in which REFERENCES must come last. BLOBs are stored
  * uncompressed, because encrypted data does not compress. */
 static enum gz_err translate_column_definition(const struct ddl_translation *d, struct bytes rest)
 {
-    struct bytes       own = sql_take_until(&rest, "REFERENCES");
+    struct bytes       own = sql_take_until_phrase(&rest, "REFERENCES");
     char               column[NAME_SIZE];
     const struct bytes whole = own;
-    take_name(&own, column);
+    take_sql_identifier(&own, column);
     if (sql_has_phrase(own, "CHECK ( length")) TRY(add_length_checked_column(d, column, own));
     else TRY(pg_translate_sql_fragment(whole, NULL, d->out));
     if (sql_begins_with(own, "BLOB"))
-        TRY(buf_add_all(d->behind, "ALTER TABLE ", d->table, " ALTER ", column,
+        TRY(buf_add_all(d->sql_after, "ALTER TABLE ", d->table, " ALTER ", column,
                         " SET STORAGE EXTERNAL;"));
     if (rest.n == 0)
-        return sql_begins_with(own, "INTEGER PRIMARY KEY") ? add_next_id_default(d, column) : GZ_OK;
-    TRY(buf_add_all(d->keys, "ALTER TABLE ", d->table, " ADD FOREIGN KEY (", column,
+        return sql_begins_with(own, "INTEGER PRIMARY KEY") ? add_max_plus_one_id_default(d, column)
+                                                           : GZ_OK;
+    TRY(buf_add_all(d->foreign_keys, "ALTER TABLE ", d->table, " ADD FOREIGN KEY (", column,
                     ") REFERENCES"));
-    TRY(buf_add(d->keys, rest));
-    return buf_add_str(d->keys, " DEFERRABLE;");
+    TRY(buf_add(d->foreign_keys, rest));
+    return buf_add_str(d->foreign_keys, " DEFERRABLE;");
 }
 
-/* Translates CREATE TABLE. toast_tuple_target keeps a row inline as long as it fits in a page. */
+/* Translates CREATE TABLE to PostgreSQL. The option toast_tuple_target stops PostgreSQL from moving
+ * large values to a side table as long as the row fits in a page. */
 static enum gz_err translate_create_table(struct ddl_translation *d, struct bytes rest)
 {
     const bool may_be_there = sql_take_phrase(&rest, "IF NOT EXISTS");
-    take_name(&rest, d->table);
+    take_sql_identifier(&rest, d->table);
     if (!sql_take_phrase(&rest, "(")) return GZ_MALFORMED;
     TRY(buf_add_all(d->out, "CREATE TABLE ", may_be_there ? "IF NOT EXISTS " : "", d->table, " ("));
-    for (struct bytes columns = sql_take_until(&rest, ")"); columns.n > 0;) {
-        TRY(translate_column_definition(d, sql_take_until(&columns, ",")));
+    for (struct bytes columns = sql_take_until_phrase(&rest, ")"); columns.n > 0;) {
+        TRY(translate_column_definition(d, sql_take_until_phrase(&columns, ",")));
         TRY(buf_add_str(d->out, columns.n > 0 ? "," : ""));
     }
     return buf_add_str(d->out, ") WITH (toast_tuple_target = 8160)");
@@ -93,14 +95,14 @@ static enum gz_err translate_create_table(struct ddl_translation *d, struct byte
 
 static enum gz_err translate_alter_table(struct ddl_translation *d, struct bytes rest)
 {
-    take_name(&rest, d->table);
+    take_sql_identifier(&rest, d->table);
     TRY(buf_add_all(d->out, "ALTER TABLE ", d->table));
     if (!sql_take_phrase(&rest, "ADD COLUMN")) return pg_translate_sql_fragment(rest, NULL, d->out);
     TRY(buf_add_str(d->out, " ADD COLUMN"));
     return translate_column_definition(d, rest);
 }
 
-/* --- triggers --------------------------------------------------------------------------------- */
+/* --- Translating triggers to PostgreSQL ------------------------------------------------------- */
 
 static enum gz_err translate_trigger_statement(const struct ddl_translation *d, struct bytes step)
 {
@@ -113,9 +115,10 @@ static enum gz_err translate_trigger_statement(const struct ddl_translation *d, 
 static enum gz_err translate_create_trigger(const struct ddl_translation *d, struct bytes rest)
 {
     char name[NAME_SIZE];
-    take_name(&rest, name);
-    struct bytes condition = sql_take_until(&rest, "BEGIN"), body = sql_take_until(&rest, "; END");
-    const struct bytes event = sql_take_until(&condition, "WHEN");
+    take_sql_identifier(&rest, name);
+    struct bytes condition = sql_take_until_phrase(&rest, "BEGIN"),
+                 body = sql_take_until_phrase(&rest, "; END");
+    const struct bytes event = sql_take_until_phrase(&condition, "WHEN");
     TRY(buf_add_all(d->out, "CREATE OR REPLACE FUNCTION ", name,
                     "() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN "));
     for (struct bytes step; sql_take_statement(&body, &step);) {
@@ -128,8 +131,6 @@ static enum gz_err translate_create_trigger(const struct ddl_translation *d, str
     TRY(pg_translate_sql_fragment(condition.n > 0 ? condition : BYTES_LIT("true"), NULL, d->out));
     return buf_add_all(d->out, ") EXECUTE FUNCTION ", name, "()");
 }
-
-/* --- the script ------------------------------------------------------------------------------- */
 
 static enum gz_err translate_ddl_statement(struct ddl_translation *d, struct bytes sql)
 {
@@ -144,8 +145,11 @@ static enum gz_err translate_ddl_statement(struct ddl_translation *d, struct byt
 enum gz_err pg_ddl_translate_script(struct bytes script, const char *schema, struct buf *out)
 {
     DEFER(buf_fini) struct buf own = {0}, behind = {0}, keys = {0};
-    struct ddl_translation     d = {
-            .schema = schema, .out = &own, .before = out, .behind = &behind, .keys = &keys};
+    struct ddl_translation     d = {.schema = schema,
+                                    .out = &own,
+                                    .sql_before = out,
+                                    .sql_after = &behind,
+                                    .foreign_keys = &keys};
     for (struct bytes sql; sql_take_statement(&script, &sql); own.n = behind.n = 0) {
         TRY(translate_ddl_statement(&d, sql));
         TRY(buf_add(out, buf_bytes(&own)));

@@ -26,22 +26,22 @@ enum { ANSWER_MS = 5000, NUMBER_SIZE = 24, MEMBER_COLUMNS = 4 };
     " FROM pair.takeovers t, given"
 
 struct pg_lease {
-    struct pg_login     login;
-    struct lease_member self;
-    char                lease_ms[NUMBER_SIZE];
-    PGconn             *connection;
-    size_t              host;
-    char                cause[DB_SERVER_TEXT_SIZE];
+    struct pg_connection_settings login;
+    struct failover_node          self;
+    char                          lease_ms[NUMBER_SIZE];
+    PGconn                       *connection;
+    size_t                        host;
+    char                          cause[DB_SERVER_TEXT_SIZE];
 };
 
-enum gz_err pg_lease_open(const struct db_server *server, const struct lease_member *self,
+enum gz_err pg_lease_open(const struct db_server *server, const struct failover_node *self,
                           int64_t lease_ms, struct pg_lease **out, struct buf *why)
 {
     DEFER(pg_lease_close) struct pg_lease *lease = calloc(1, sizeof *lease);
     if (lease == NULL) return GZ_MEMORY;
     lease->self = *self;
     (void)snprintf(lease->lease_ms, sizeof lease->lease_ms, "%" PRId64, lease_ms);
-    TRY(pg_login_init(server, &lease->login, why));
+    TRY(pg_connection_settings_init(server, &lease->login, why));
     *out = lease;
     lease = NULL;
     return GZ_OK;
@@ -51,7 +51,7 @@ void pg_lease_close(struct pg_lease **lease)
 {
     if (*lease == NULL) return;
     pg_connection_close(&(*lease)->connection);
-    pg_login_fini(&(*lease)->login);
+    pg_connection_settings_fini(&(*lease)->login);
     free(*lease);
     *lease = NULL;
 }
@@ -61,16 +61,16 @@ const char *pg_lease_last_error(const struct pg_lease *lease)
     return lease->cause;
 }
 
-static enum gz_err connect_lease(struct pg_lease *lease)
+static enum gz_err connect_to_lease_database(struct pg_lease *lease)
 {
     if (lease->connection != NULL) return GZ_OK;
     return pg_connect_to_writable_host(&lease->login, &lease->host, &lease->connection,
                                        lease->cause);
 }
 
-static enum gz_err await_lease_answer(struct pg_lease *lease, int sent, PGresult **r)
+static enum gz_err await_lease_answer(struct pg_lease *lease, int send_result, PGresult **r)
 {
-    if (sent &&
+    if (send_result &&
         pg_connection_await(lease->connection, clock_monotonic_ms() + ANSWER_MS, r) ==
             PG_ANSWERED &&
         PQresultStatus(*r) != PGRES_FATAL_ERROR)
@@ -80,32 +80,33 @@ static enum gz_err await_lease_answer(struct pg_lease *lease, int sent, PGresult
                    state == NULL ? "no answer" : PQresultErrorField(*r, PG_DIAG_MESSAGE_PRIMARY));
     pg_connection_close(&lease->connection);
     if (state == NULL) return GZ_BUSY;
-    /* The SQLSTATE means that a table is missing. */
+    /* SQLSTATE 42P01 means that a table does not exist. */
     if (strcmp(state, "42P01") == 0) return GZ_MISSING;
     /* SQLSTATE 42501 means that the database role lacks a privilege. */
     return strcmp(state, "42501") == 0 ? GZ_DENIED : GZ_BUSY;
 }
 
-static struct lease_member read_lease_member(const PGresult *r, int column)
+static struct failover_node read_failover_node(const PGresult *r, int column)
 {
-    struct lease_member m;
-    (void)snprintf(m.home, sizeof m.home, "%s", PQgetvalue(r, 0, column));
+    struct failover_node m;
+    (void)snprintf(m.installation_id, sizeof m.installation_id, "%s", PQgetvalue(r, 0, column));
     (void)snprintf(m.version, sizeof m.version, "%s", PQgetvalue(r, 0, column + 1));
-    (void)snprintf(m.settings, sizeof m.settings, "%s", PQgetvalue(r, 0, column + 2));
-    m.is_alive = m.home[0] != 0 && PQgetvalue(r, 0, column + 3)[0] == 't';
+    (void)snprintf(m.settings_digest, sizeof m.settings_digest, "%s", PQgetvalue(r, 0, column + 2));
+    m.is_alive = m.installation_id[0] != 0 && PQgetvalue(r, 0, column + 3)[0] == 't';
     return m;
 }
 
-/* Runs a statement on the lease's connection. Its five parameters are this machine's ID, version
- * and settings digest, the lease time, and `number`. */
+/* Runs a statement on the lease's connection. The statement's five parameters are this machine's
+ * installation ID, its program version, its settings digest, the lease's duration, and `number`. */
 static enum gz_err run_lease_statement(struct pg_lease *lease, const char *sql, int64_t number,
                                        PGresult **r)
 {
     char digits[NUMBER_SIZE];
     (void)snprintf(digits, sizeof digits, "%" PRId64, number);
-    const struct lease_member *m = &lease->self;
-    const char *const values[] = {m->home, m->version, m->settings, lease->lease_ms, digits};
-    TRY(connect_lease(lease));
+    const struct failover_node *m = &lease->self;
+    const char *const           values[] = {m->installation_id, m->version, m->settings_digest,
+                                            lease->lease_ms, digits};
+    TRY(connect_to_lease_database(lease));
     const int sent =
         PQsendQueryParams(lease->connection, sql, COUNT_OF(values), NULL, values, NULL, NULL, 0);
     return await_lease_answer(lease, sent, r);
@@ -122,8 +123,8 @@ static enum gz_err run_and_read_lease_state(struct pg_lease *lease, const char *
     if (PQntuples(r) == 0) return GZ_CONFLICT;
     *out = (struct lease_state){.epoch = pg_result_first_int64(r),
                                 .renewals = strtoll(PQgetvalue(r, 0, 1), NULL, 10),
-                                .active = read_lease_member(r, 2),
-                                .standby = read_lease_member(r, 2 + MEMBER_COLUMNS)};
+                                .active = read_failover_node(r, 2),
+                                .standby = read_failover_node(r, 2 + MEMBER_COLUMNS)};
     return GZ_OK;
 }
 
@@ -132,7 +133,8 @@ static enum gz_err run_and_read_lease_state(struct pg_lease *lease, const char *
 enum gz_err pg_lease_create_tables(struct pg_lease *lease)
 {
     static const char sql[] =
-        /* Both machines may start at once, so they take a lock, whose key spells "GZLS". */
+        /* Both failover machines may start at once, so an advisory lock serialises them. Its key is
+         * "GZLS" in ASCII. */
         "SELECT pg_advisory_xact_lock(1197100115);"
         "CREATE SCHEMA IF NOT EXISTS pair;"
         "CREATE TABLE IF NOT EXISTS pair.lease (epoch bigint NOT NULL, renewals bigint NOT NULL,"
@@ -150,7 +152,7 @@ enum gz_err pg_lease_create_tables(struct pg_lease *lease)
         "END IF; END $do$;"
         "INSERT INTO pair.lease SELECT 0, 0 WHERE NOT EXISTS (TABLE pair.lease)";
     DEFER(pg_result_free) PGresult *r = NULL;
-    TRY(connect_lease(lease));
+    TRY(connect_to_lease_database(lease));
     return await_lease_answer(lease, PQsendQuery(lease->connection, sql), &r);
 }
 
@@ -160,7 +162,7 @@ enum gz_err pg_lease_read(struct pg_lease *lease, struct lease_state *out)
     return run_and_read_lease_state(lease, sql, 0, out);
 }
 
-enum gz_err pg_lease_report_as_standby(struct pg_lease *lease, struct lease_state *out)
+enum gz_err pg_lease_send_standby_heartbeat(struct pg_lease *lease, struct lease_state *out)
 {
     static const char sql[] =
         GIVEN("off") "UPDATE pair.lease SET standby = home, standby_version = version,"
@@ -168,10 +170,11 @@ enum gz_err pg_lease_report_as_standby(struct pg_lease *lease, struct lease_stat
     return run_and_read_lease_state(lease, sql, 0, out);
 }
 
-/* A frozen holder may still have the write lock, so its sessions are terminated. This happens only
- * after the new epoch is durable, so that any transaction it begins on a new connection sees that
- * epoch. */
-enum gz_err pg_lease_take(struct pg_lease *lease, const struct lease_state *seen, int64_t *epoch)
+/* The previous lease holder may hang while it holds the write lock, so its sessions are terminated.
+ * This is done only after the new epoch is durable, so that the previous holder notices the
+ * takeover if it reconnects. */
+enum gz_err pg_lease_acquire(struct pg_lease *lease, const struct lease_state *expected_state,
+                             int64_t *epoch)
 {
     static const char take[] =
         GIVEN("on") "UPDATE pair.lease SET epoch = epoch + 1, renewals = renewals + 1,"
@@ -185,8 +188,8 @@ enum gz_err pg_lease_take(struct pg_lease *lease, const struct lease_state *seen
                      " WHERE datname = current_database() AND usename = current_user"
                      " AND application_name LIKE 'guzheng of %" PG_LEASE_HOME_MARK "'";
     struct lease_state taken;
-    TRY(run_and_read_lease_state(lease, take, seen->renewals, &taken));
-    if (seen->active.home[0] != 0) {
+    TRY(run_and_read_lease_state(lease, take, expected_state->renewals, &taken));
+    if (expected_state->active.installation_id[0] != 0) {
         TRY(run_and_read_lease_state(lease, end_sessions, 0, NULL));
         TRY(run_and_read_lease_state(lease, end_sessions, ANSWER_MS, NULL));
     }
@@ -202,8 +205,8 @@ enum gz_err pg_lease_renew(struct pg_lease *lease, int64_t epoch, struct lease_s
     return run_and_read_lease_state(lease, sql, epoch, out);
 }
 
-static enum gz_err read_takeover(struct pg_lease *lease, const char *sql, int64_t number,
-                                 struct lease_takeover *out)
+static enum gz_err query_lease_takeover(struct pg_lease *lease, const char *sql, int64_t number,
+                                        struct lease_takeover *out)
 {
     enum { AT = 1, FAILED, SUCCESSOR, UNPLANNED };
     DEFER(pg_result_free) PGresult *r = NULL;
@@ -214,8 +217,8 @@ static enum gz_err read_takeover(struct pg_lease *lease, const char *sql, int64_
     if (e == GZ_MISSING || PQntuples(r) == 0) return GZ_OK;
     out->epoch = pg_result_first_int64(r);
     out->at_ms = strtoll(PQgetvalue(r, 0, AT), NULL, 10);
-    out->unplanned_n = strtoll(PQgetvalue(r, 0, UNPLANNED), NULL, 10);
-    (void)snprintf(out->failed, sizeof out->failed, "%s", PQgetvalue(r, 0, FAILED));
+    out->unplanned_count = strtoll(PQgetvalue(r, 0, UNPLANNED), NULL, 10);
+    (void)snprintf(out->failed_holder, sizeof out->failed_holder, "%s", PQgetvalue(r, 0, FAILED));
     (void)snprintf(out->successor, sizeof out->successor, "%s", PQgetvalue(r, 0, SUCCESSOR));
     return GZ_OK;
 }
@@ -223,7 +226,7 @@ static enum gz_err read_takeover(struct pg_lease *lease, const char *sql, int64_
 enum gz_err pg_lease_read_last_takeover(struct pg_lease *lease, struct lease_takeover *out)
 {
     static const char sql[] = GIVEN("off") TAKEOVER " ORDER BY t.epoch DESC LIMIT 1";
-    return read_takeover(lease, sql, 0, out);
+    return query_lease_takeover(lease, sql, 0, out);
 }
 
 enum gz_err pg_lease_next_unacked_takeover(struct pg_lease *lease, int64_t after,
@@ -231,7 +234,7 @@ enum gz_err pg_lease_next_unacked_takeover(struct pg_lease *lease, int64_t after
 {
     static const char sql[] = GIVEN("off") TAKEOVER
         " WHERE epoch > number AND failed IS NOT NULL AND NOT is_noted ORDER BY t.epoch LIMIT 1";
-    return read_takeover(lease, sql, after, out);
+    return query_lease_takeover(lease, sql, after, out);
 }
 
 enum gz_err pg_lease_acknowledge_takeover(struct pg_lease *lease, int64_t epoch)
@@ -243,11 +246,11 @@ enum gz_err pg_lease_acknowledge_takeover(struct pg_lease *lease, int64_t epoch)
 
 /* Runs a statement on the table of each machine's declared security settings. $1 is this machine's
  * installation ID, and $2 is `text` unless that is NULL. */
-static enum gz_err run_protections_query(struct pg_lease *lease, const char *sql, const char *text,
-                                         PGresult **r)
+static enum gz_err run_security_settings_query(struct pg_lease *lease, const char *sql,
+                                               const char *text, PGresult **r)
 {
-    const char *const values[] = {lease->self.home, text};
-    TRY(connect_lease(lease));
+    const char *const values[] = {lease->self.installation_id, text};
+    TRY(connect_to_lease_database(lease));
     const int sent = PQsendQueryParams(lease->connection, sql, text == NULL ? 1 : 2, NULL, values,
                                        NULL, NULL, 0);
     return await_lease_answer(lease, sent, r);
@@ -256,7 +259,7 @@ static enum gz_err run_protections_query(struct pg_lease *lease, const char *sql
 /* Stores this machine's security settings for the other machine of the pair to read. It also
  * deletes the settings of any machine that is neither this one nor the active one, because that
  * machine has been replaced. */
-enum gz_err pg_lease_publish_protections(struct pg_lease *lease, const char *protections)
+enum gz_err pg_lease_publish_security_settings(struct pg_lease *lease, const char *settings_json)
 {
     static const char sql[] =
         "WITH replaced AS (DELETE FROM pair.declared USING pair.lease"
@@ -264,22 +267,23 @@ enum gz_err pg_lease_publish_protections(struct pg_lease *lease, const char *pro
         " INSERT INTO pair.declared VALUES ($1, $2::json)"
         " ON CONFLICT (home) DO UPDATE SET protections = excluded.protections";
     DEFER(pg_result_free) PGresult *r = NULL;
-    return run_protections_query(lease, sql, protections, &r);
+    return run_security_settings_query(lease, sql, settings_json, &r);
 }
 
-enum gz_err pg_lease_read_peer_protections(struct pg_lease *lease, struct buf *out)
+enum gz_err pg_lease_read_peer_security_settings(struct pg_lease *lease, struct buf *out)
 {
     static const char sql[] =
         "SELECT coalesce(json_agg(protections), '[]') FROM pair.declared WHERE home <> $1";
     DEFER(pg_result_free) PGresult *r = NULL;
-    TRY(run_protections_query(lease, sql, NULL, &r));
+    TRY(run_security_settings_query(lease, sql, NULL, &r));
     return buf_add_str(out, PQgetvalue(r, 0, 0));
 }
 
-enum gz_err pg_lease_delete_peer_protections(struct pg_lease *lease)
+enum gz_err pg_lease_delete_peer_security_settings(struct pg_lease *lease)
 {
     DEFER(pg_result_free) PGresult *r = NULL;
-    return run_protections_query(lease, "DELETE FROM pair.declared WHERE home <> $1", NULL, &r);
+    return run_security_settings_query(lease, "DELETE FROM pair.declared WHERE home <> $1", NULL,
+                                       &r);
 }
 
 bool pg_lease_is_connected(const struct pg_lease *lease)

@@ -3,15 +3,15 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "store/db/pg_dialect.h"
+#include "store/db/pg_sql_translation.h"
 #include "store/db/pg_text_escape.h"
 #include "store/db/sql_tokenizer.h"
 
 enum { LENGTH_SIZE = 4, VALUES_MAX = 1000 * 1000 * 1000 };
 
-/* --- plans ------------------------------------------------------------------------------------ */
+/* --- translating a statement's SQL for PostgreSQL --------------------------------------------- */
 
-void pg_statement_name_generate(struct pg_statement_name *name, struct pg_link *link)
+void pg_statement_name_generate(struct pg_prepared_or_cursor_name *name, struct pg_link *link)
 {
     (void)snprintf(name->text, sizeof name->text, "s%llu", (unsigned long long)++link->names);
 }
@@ -20,17 +20,18 @@ static enum pg_statement_kind classify_sql_statement(struct bytes sql)
 {
     if (!sql_has_phrase(sql, "INSERT") && !sql_has_phrase(sql, "UPDATE") &&
         !sql_has_phrase(sql, "DELETE"))
-        return PG_READS;
+        return PG_SELECT;
     if (sql_has_phrase(sql, "SELECT") || sql_has_phrase(sql, "ON CONFLICT") ||
         sql_has_phrase(sql, "RETURNING"))
-        return PG_WRITES;
-    if (sql_begins_with(sql, "INSERT INTO")) return PG_ADDS_ROW;
-    return sql_begins_with(sql, "UPDATE") && sql_has_phrase(sql, "WHERE") ? PG_UPDATES : PG_WRITES;
+        return PG_OTHER_WRITE;
+    if (sql_begins_with(sql, "INSERT INTO")) return PG_SIMPLE_INSERT;
+    return sql_begins_with(sql, "UPDATE") && sql_has_phrase(sql, "WHERE") ? PG_SIMPLE_UPDATE
+                                                                          : PG_OTHER_WRITE;
 }
 
-static struct bytes first_table(struct bytes sql)
+static struct bytes first_table_name_in_sql(struct bytes sql)
 {
-    while (sql.n > 0 && !sql_begins_table_clause(sql)) (void)sql_next_token(&sql);
+    while (sql.n > 0 && !sql_starts_with_table_reference(sql)) (void)sql_next_token(&sql);
     (void)sql_next_token(&sql);
     return sql_next_token(&sql);
 }
@@ -41,7 +42,7 @@ enum gz_err pg_plan_new(const char *sql, const char *schema, struct pg_plan **ou
     if (plan == NULL) return GZ_MEMORY;
     plan->verb = classify_sql_statement(bytes_str(sql));
     plan->schema = schema == NULL ? "business" : schema;
-    plan->table = first_table(bytes_str(sql));
+    plan->table = first_table_name_in_sql(bytes_str(sql));
     TRY(pg_translate_sql_statement(bytes_str(sql), schema, &plan->text));
     *out = plan;
     plan = NULL;
@@ -55,40 +56,42 @@ void pg_plan_free(struct pg_plan **plan)
     *plan = NULL;
 }
 
-/* --- values ----------------------------------------------------------------------------------- */
+/* --- encoding a statement's parameter values -------------------------------------------------- */
 
 enum gz_err pg_values_add(struct pg_parameter_values *v, struct pg_plan *plan, enum pg_type type,
                           struct bytes value)
 {
-    const size_t at = v->wire.n;
+    const size_t at = v->encoded_values.n;
     assert(v->n < PG_PARAMETERS_MAX);
-    TRY(buf_add(&v->wire, BYTES_LIT("\xff\xff\xff\xff")));
-    TRY(type == PG_TEXT ? pg_text_encode(value, &v->wire) : buf_add(&v->wire, value));
-    if (v->wire.n > VALUES_MAX) return GZ_LIMIT;
+    TRY(buf_add(&v->encoded_values, BYTES_LIT("\xff\xff\xff\xff")));
+    TRY(type == PG_TEXT ? pg_text_encode(value, &v->encoded_values)
+                        : buf_add(&v->encoded_values, value));
+    if (v->encoded_values.n > VALUES_MAX) return GZ_LIMIT;
     Oid *known = &plan->types[v->n++];
     if (type == PG_NULL) return GZ_OK;
-    write_be32(v->wire.p + at, (uint32_t)(v->wire.n - at - LENGTH_SIZE));
-    if (*known != type) plan->for_one.connection = plan->for_many.connection = 0;
+    write_be32(v->encoded_values.p + at, (uint32_t)(v->encoded_values.n - at - LENGTH_SIZE));
+    if (*known != type) plan->for_one.connection_number = plan->for_many.connection_number = 0;
     *known = type;
     return GZ_OK;
 }
 
-struct bytes pg_values_take_first(struct bytes *wire)
+struct bytes pg_values_take_first(struct bytes *encoded_values)
 {
-    const uint32_t     n = read_be32(wire->p);
-    const struct bytes value = bytes_slice(*wire, 0, LENGTH_SIZE + (n == UINT32_MAX ? 0 : n));
-    *wire = bytes_slice(*wire, value.n, wire->n);
+    const uint32_t     n = read_be32(encoded_values->p);
+    const struct bytes value =
+        bytes_slice(*encoded_values, 0, LENGTH_SIZE + (n == UINT32_MAX ? 0 : n));
+    *encoded_values = bytes_slice(*encoded_values, value.n, encoded_values->n);
     return value;
 }
 
-/* --- rows ------------------------------------------------------------------------------------- */
+/* --- receiving result rows and unescaping their text ------------------------------------------ */
 
 static enum gz_err unescape_text_column(PGresult *r, int column)
 {
     for (int row = 0; row < PQntuples(r); row++) {
         const struct bytes stored = {(const uint8_t *)PQgetvalue(r, row, column),
                                      (size_t)PQgetlength(r, row, column)};
-        if (pg_text_is_plain(stored)) continue;
+        if (pg_text_has_no_escapes(stored)) continue;
         DEFER(buf_fini) struct buf text = {0};
         TRY(pg_text_decode(stored, &text));
         if (!PQsetvalue(r, row, column, (char *)text.p, (int)text.n)) return GZ_MEMORY;
@@ -96,9 +99,9 @@ static enum gz_err unescape_text_column(PGresult *r, int column)
     return GZ_OK;
 }
 
-enum gz_err pg_rows_await(struct pg_link *link, int sent, PGresult **out)
+enum gz_err pg_await_rows_and_unescape(struct pg_link *link, int send_result, PGresult **out)
 {
-    TRY(pg_link_await_result(link, sent, out));
+    TRY(pg_link_await_result(link, send_result, out));
     for (int column = 0; column < PQnfields(*out); column++)
         if (PQftype(*out, column) == PG_TEXT) TRY(unescape_text_column(*out, column));
     return GZ_OK;

@@ -3,16 +3,16 @@
 #include "host/host.h"
 #include "store/db/migration.h"
 #include "store/db/pg_ddl_translation.h"
-#include "store/db/pg_link.h"
-#include "store/db/sql.h"
+#include "store/db/pg_reconnecting_link.h"
+#include "store/db/sql_query_helpers.h"
 
 static const char foundation[] =
     "CREATE SCHEMA guzheng; CREATE SCHEMA business; CREATE SCHEMA identity;"
     "CREATE TABLE last_commit (who bigint PRIMARY KEY, n bigint NOT NULL);"
     "CREATE TABLE application AS SELECT %llu::bigint AS id%c";
 
-/* PostgreSQL versions of SQLite's built-in functions, and the program's own helper functions. Every
- * later migration step recreates them. */
+/* PostgreSQL versions of SQLite's built-in functions, and the program's own SQL helper functions.
+ * They are recreated with each migration step that runs on PostgreSQL. */
 #define FUNCTION      "CREATE OR REPLACE FUNCTION guzheng."
 #define RETURNS(type) " RETURNS " type " LANGUAGE sql IMMUTABLE RETURN "
 // clang-format off
@@ -37,9 +37,10 @@ static const char functions[] =
 enum gz_err pg_schema_application_id(struct db *db, uint64_t *application_id)
 {
     DEFER(pg_result_free) PGresult *schemas = NULL, *id = NULL;
-    TRY(pg_link_run(db->link, "SELECT 1 FROM pg_tables WHERE schemaname = 'guzheng'", &schemas));
+    TRY(pg_link_run_sql(db->link, "SELECT 1 FROM pg_tables WHERE schemaname = 'guzheng'",
+                        &schemas));
     if (PQntuples(schemas) > 0)
-        TRY(pg_link_run(db->link, "SELECT id FROM guzheng.application", &id));
+        TRY(pg_link_run_sql(db->link, "SELECT id FROM guzheng.application", &id));
     *application_id = (uint64_t)pg_result_first_int64(id);
     return GZ_OK;
 }
@@ -53,10 +54,10 @@ enum gz_err pg_schema_run(struct db *db, struct bytes script)
     TRY(buf_add_all(&sql, functions, "SET LOCAL search_path = ", schema, ", guzheng, pg_catalog;"));
     TRY(pg_ddl_translate_script(script, schema, &sql));
     TRY(buf_addf(&sql, "SET LOCAL search_path = " PG_SEARCH_PATH "%c", 0));
-    return pg_link_run(db->link, (const char *)sql.p, NULL);
+    return pg_link_run_sql(db->link, (const char *)sql.p, NULL);
 }
 
-/* --- the schema after the early steps --------------------------------------------------------- */
+/* --- copying the initial schema from SQLite --------------------------------------------------- */
 
 struct seed_row_writer {
     struct bytes table;
@@ -76,30 +77,31 @@ static int append_seed_row_insert(void *ctx, int n, char **values, char **names)
     return e != GZ_OK;
 }
 
-static enum gz_err append_table_seed_rows(struct db *model, struct bytes table, struct buf *script)
+static enum gz_err append_table_seed_rows(struct db *sqlite_db, struct bytes table,
+                                          struct buf *script)
 {
     DEFER(buf_fini) struct buf sql = {0};
     struct seed_row_writer     rows = {table, script};
     TRY(buf_addf(&sql, "SELECT * FROM %.*s%c", (int)table.n, (const char *)table.p, 0));
-    return db_error(
-        model, sqlite3_exec(model->c, (const char *)sql.p, append_seed_row_insert, &rows, NULL));
+    return db_error(sqlite_db, sqlite3_exec(sqlite_db->c, (const char *)sql.p,
+                                            append_seed_row_insert, &rows, NULL));
 }
 
-static enum gz_err dump_sqlite_schema(struct db *model, struct buf *script)
+static enum gz_err dump_sqlite_schema(struct db *sqlite_db, struct buf *script)
 {
     static const char sql[] = "SELECT sql, name, type = 'table' FROM sqlite_schema"
                               " WHERE sql IS NOT NULL ORDER BY 3 DESC, rowid";
     enum gz_err       e;
-    DB_QUERY(q, model, sql);
+    DB_QUERY(q, sqlite_db, sql);
     while ((e = statement_row(&q)) == GZ_OK) {
         TRY(buf_add(script, column_bytes(&q, 0)));
         TRY(buf_add_byte(script, ';'));
-        if (column_i64(&q, 2)) TRY(append_table_seed_rows(model, column_bytes(&q, 1), script));
+        if (column_i64(&q, 2)) TRY(append_table_seed_rows(sqlite_db, column_bytes(&q, 1), script));
     }
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-static enum gz_err make_tables(struct db *db)
+static enum gz_err create_tables_from_sqlite_schema(struct db *db)
 {
     struct schema              early = *db->schema;
     DEFER(db_close) struct db *model = NULL;
@@ -114,15 +116,15 @@ enum gz_err pg_schema_create_tables(struct db *db)
 {
     DEFER(buf_fini) struct buf sql = {0};
     TRY(buf_addf(&sql, foundation, (unsigned long long)db->schema->application_id, 0));
-    TRY(pg_link_run(db->link, (const char *)sql.p, NULL));
-    TRY(make_tables(db));
-    return make_tables(db->identity);
+    TRY(pg_link_run_sql(db->link, (const char *)sql.p, NULL));
+    TRY(create_tables_from_sqlite_schema(db));
+    return create_tables_from_sqlite_schema(db->identity);
 }
 
-/* --- checking --------------------------------------------------------------------------------- */
+/* --- checking the database's integrity -------------------------------------------------------- */
 
-/* Returns pairs of a table and a script that counts its damaged or orphaned rows. record_send
- * forces out-of-line (TOAST) values to be read too. */
+/* A query that returns, for each table, SQL scripts that count its damaged or orphaned rows. The
+ * scripts call record_send, so that values stored out of line (TOAST) are read too. */
 static const char checks[] =
     "SELECT t.oid::regclass, 'SET LOCAL enable_seqscan = on; SET LOCAL enable_hashjoin = on;' || q"
     " FROM pg_class t, LATERAL ("
@@ -139,11 +141,11 @@ static enum gz_err run_integrity_checks(struct pg_link *link, struct buf *why)
 {
     DEFER(pg_result_free) PGresult *list = NULL;
     const size_t                    before = why->n;
-    TRY(pg_link_run(link, checks, &list));
+    TRY(pg_link_run_sql(link, checks, &list));
     for (int i = 0; i < PQntuples(list); i++) {
         DEFER(pg_result_free) PGresult *count = NULL;
         const char                     *table = PQgetvalue(list, i, 0);
-        const enum gz_err               e = pg_link_run(link, PQgetvalue(list, i, 1), &count);
+        const enum gz_err               e = pg_link_run_sql(link, PQgetvalue(list, i, 1), &count);
         TRY(e == GZ_CORRUPT ? buf_addf(why, "database: %s cannot be read whole\n", table) : e);
         if (pg_result_first_int64(count) > 0)
             TRY(buf_addf(why, "database: a row of %s belongs to none\n", table));

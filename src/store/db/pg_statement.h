@@ -6,14 +6,15 @@
 enum { PG_FETCH_ROWS = 200 };
 
 struct pg_statement {
-    struct pg_link            *link;
-    struct pg_plan            *plan;
-    struct pg_parameter_values values;
-    bool                     is_long; /* Rows are fetched from a cursor, PG_FETCH_ROWS at a time. */
-    struct pg_statement_name cursor;
+    struct pg_link                   *link;
+    struct pg_plan                   *plan;
+    struct pg_parameter_values        values;
+    /* True if the rows are fetched through a cursor, PG_FETCH_ROWS at a time. */
+    bool                              is_long;
+    struct pg_prepared_or_cursor_name cursor;
     /* The query result. NULL before execution, or if the rows were prefetched. */
-    PGresult                *answer;
-    struct pg_rows           rows;
+    PGresult                         *answer;
+    struct pg_result_row_range        rows;
 };
 enum gz_err pg_statement_new(struct pg_link *link, struct pg_plan *plan, struct pg_statement **out);
 void        pg_statement_free(struct pg_statement **s);

@@ -9,4 +9,4 @@
 enum gz_err pg_text_encode(struct bytes text, struct buf *out);
 enum gz_err pg_text_decode(struct bytes stored, struct buf *out);
 /* Returns whether the stored text contains no escapes. */
-bool        pg_text_is_plain(struct bytes stored);
+bool        pg_text_has_no_escapes(struct bytes stored);

@@ -1,13 +1,15 @@
-/* Transactions on PostgreSQL, for db.c. As on SQLite, there is one writer at a time. Numbers
- * computed from existing rows, and readers that follow increasing IDs, depend on that. */
+/* Transactions on PostgreSQL, for db.c. As on SQLite, there is one writer at a time. Code that
+ * computes a new number from existing rows, or that finds new rows by their increasing IDs, depends
+ * on that. */
 #pragma once
 #include "base/err.h"
 
 struct pg_link;
 
-/* At start-up, waits until the standby has every commit that the server shows. The previous
- * process's last commit may be unconfirmed, and start-up acts on what it reads, for example by
- * retiring an old master key. GZ_BUSY: the standby did not confirm. */
+/* At start-up, waits until the standby server has every commit that is visible on the primary. The
+ * previous process's last commit may not have reached the standby, and start-up takes irreversible
+ * steps based on what it reads, such as retiring an old master key. GZ_BUSY: the standby did not
+ * confirm. */
 enum gz_err pg_await_standby_caught_up(struct pg_link *link);
 /* Call this from any thread before waiting for the write lock. GZ_BUSY: the server cannot commit
  * now, so waiting is pointless. */

@@ -106,7 +106,8 @@ static const char version_2[] =
     ") STRICT;"
     "CREATE INDEX correction_corrects ON correction (corrects, record_id);";
 
-/* Indexes for searching. digest is a keyed hash of an original file's SM3. */
+/* Adds indexes for searching records. The column `digest` finds a record by an attached file: it is
+ * a keyed hash of the file's SM3 hash. */
 static const char version_3[] = "CREATE TABLE file_digest ("
                                 " digest BLOB NOT NULL CHECK (length(digest) = 32),"
                                 " record_id INTEGER NOT NULL REFERENCES record (id),"
@@ -228,10 +229,13 @@ static const char version_9[] =
     "CREATE TRIGGER audit_remains BEFORE DELETE ON audit"
     " BEGIN SELECT RAISE(ABORT, 'audit is only added to'); END;";
 
-/* Makes a record one immutable row, including its event and its link to the identity store. `place`
- * holds its position in the log, `publication` the time of each published log size, and
- * submission.records a submission's record IDs. `fingerprint` indexes only records that are in the
- * log, so that it is filled in sorted batches. A row checksum that was invalid stays invalid. */
+/* Makes each record one immutable row, including its event and its link to the identity database.
+ * The data that changes moves elsewhere:
+ * - the table `place` holds a record's position in the log;
+ * - the table `publication` holds the time at which each log size was published;
+ * - the column submission.records holds a submission's record IDs.
+ * The table `fingerprint` indexes only records that are in the log, so that it is filled in sorted
+ * batches. A row checksum that was invalid stays invalid. */
 static const char version_10[] =
     "CREATE TABLE record_new ("
     " id INTEGER PRIMARY KEY,"
@@ -296,8 +300,7 @@ static const char version_10[] =
     " WHERE records <> '' AND row_sum_holds(row_sum, 'submission', seq, count, wire);"
     "CREATE TABLE outbox_new ("
     " record_id INTEGER PRIMARY KEY REFERENCES record (id),"
-    /* The record's fingerprint is repeated in this table, to avoid reading the record's large
-     * row. */
+    /* The fingerprint is repeated in this table, to avoid reading the record's large row. */
     " fingerprint BLOB NOT NULL CHECK (length(fingerprint) = 32)"
     ") STRICT;"
     "INSERT INTO outbox_new SELECT o.record_id, r.fingerprint FROM outbox o"
@@ -316,15 +319,17 @@ static const char version_10[] =
     "CREATE INDEX record_received ON record (received_ms);"
     "CREATE INDEX record_identity ON record (identity_id);";
 
-/* From this migration on, one row of the tables `place` (log positions) and `outbox` covers a run
- * of consecutive records, because records arrive in thousands. The fingerprint index is split into
- * parts of 65,536 records: fingerprints are random, so in one tree of ten million each insert would
- * dirty its own page. */
+/* From this migration on, one row of the tables `place` (log positions) and `outbox` covers a range
+ * of consecutive records, because records arrive in thousands.
+ * The fingerprint index is also split into partitions of 65,536 records. Fingerprints are random,
+ * so in a single large index each insert would write to a different disk page. */
 static const char version_11[] =
     "CREATE TABLE place_new ("
-    " record_id INTEGER PRIMARY KEY REFERENCES record (id)," /* The first record of the run. */
+    " record_id INTEGER PRIMARY KEY REFERENCES record (id)," /* The first of the consecutive records
+                                                                that this row covers. */
     " count INTEGER NOT NULL CHECK (count BETWEEN 1 AND 4096),"
-    " log_index INTEGER NOT NULL UNIQUE CHECK (log_index >= 0)," /* The first record's index. */
+    " log_index INTEGER NOT NULL UNIQUE CHECK (log_index >= 0)," /* The log index of the first
+                                                                    record that this row covers. */
     " sequenced_ms INTEGER NOT NULL CHECK (sequenced_ms > 0)"
     ") STRICT;"
     "INSERT INTO place_new SELECT min(record_id), count(*), min(log_index), sequenced_ms FROM"
@@ -336,7 +341,7 @@ static const char version_11[] =
 
     "CREATE TABLE outbox_new ("
     " record_id INTEGER PRIMARY KEY REFERENCES record (id),"
-    " fingerprints BLOB NOT NULL" /* 32 bytes for each record of the run. */
+    " fingerprints BLOB NOT NULL" /* 32 bytes for each record in this row. */
     "  CHECK (length(fingerprints) BETWEEN 32 AND 131072 AND length(fingerprints) % 32 = 0)"
     ") STRICT;"
     "INSERT INTO outbox_new SELECT record_id, fingerprint FROM outbox;"
@@ -412,9 +417,9 @@ static const char version_14[] =
     " tries INTEGER NOT NULL CHECK (tries >= 0),"
     " due_s INTEGER NOT NULL CHECK (due_s >= 0),"
     " filed_by INTEGER NOT NULL REFERENCES account (id),"
-    /* The SM3 of the approved suit or motion. */
+    /* The SM3 hash of the approved suit or motion. */
     " approved BLOB NOT NULL CHECK (length(approved) = 32),"
-    " line BLOB NOT NULL CHECK (length(line) = 32)," /* The SM3 of the filing's JSON. */
+    " line BLOB NOT NULL CHECK (length(line) = 32)," /* The SM3 hash of the filing's JSON. */
     " sealed BLOB NOT NULL,"
     " status TEXT NOT NULL," /* The court's newest status as received, or empty. */
     " receipt TEXT NOT NULL,"
@@ -423,8 +428,8 @@ static const char version_14[] =
     "CREATE INDEX filing_suit ON filing (suit_id);"
     "CREATE INDEX filing_due ON filing (due_s) WHERE due_s > 0;"
 
-    /* The files of a filing. A row holds either an original's evidence number or an encrypted
-     * document. */
+    /* The files of a filing. A row holds either the evidence number of an original that is already
+     * in the vault, or an encrypted document. */
     "CREATE TABLE filing_file ("
     " id INTEGER PRIMARY KEY,"
     " filing_id INTEGER NOT NULL REFERENCES filing (id),"
@@ -459,7 +464,8 @@ static const char version_14[] =
     " UNIQUE (filing_id, content)"
     ") STRICT;"
 
-    /* A single row: the read position in the court's list of filings, and the court's rules. */
+    /* A single row: how far the bank has read the court's list of filings, and the court's rules
+     * for online filing. */
     "CREATE TABLE court_feed ("
     " id INTEGER PRIMARY KEY CHECK (id = 1),"
     " next TEXT NOT NULL,"
@@ -516,9 +522,10 @@ static const char version_16[] =
     ") STRICT;"
     "CREATE INDEX delivery_report_until ON delivery_report (until_ms);";
 
-/* Caches the encrypted entries of the staff's lists of suits and of loans in default
- * (store/litigation/list_entry_cache.h). suit_id is 0 in a loan's own entry. The column `place`
- * rises with each change, and `sealed` is empty if there is nothing to list. */
+/* Creates the cache behind the staff's lists of suits and of loans in default
+ * (store/litigation/loan_and_suit_list_cache.h). A loan's own row has a suit_id of 0. The column
+ * `place` is a rising change number. The column `sealed` is the encrypted list entry, or empty if
+ * there is nothing to list. */
 static const char version_17[] = "CREATE TABLE overview ("
                                  " matter_id INTEGER NOT NULL REFERENCES matter (id),"
                                  " suit_id INTEGER NOT NULL CHECK (suit_id >= 0),"
@@ -533,7 +540,8 @@ static const char version_17[] = "CREATE TABLE overview ("
 /* The name of the batch in which a suit was filed, by which staff find those suits again. */
 static const char version_18[] = "ALTER TABLE filing ADD COLUMN batch TEXT NOT NULL DEFAULT '';";
 
-/* Finds an event whose number is sent again with or without leading zeros. */
+/* An index that detects a duplicate record when a source system sends the same event number again,
+ * with or without leading zeros. */
 static const char version_19[] = "CREATE INDEX record_zeros ON record (source, ltrim(number, '0'))"
                                  " WHERE substr(number, 1, 1) = '0';";
 
@@ -554,7 +562,8 @@ static const char version_20[] =
     " ended_ms INTEGER NOT NULL,"
     " lease_ms INTEGER NOT NULL," /* When the robot's lease on the task expires. */
     " robot TEXT NOT NULL,"
-    " login TEXT NOT NULL," /* The account to use in the other system. Empty means any. */
+    " login TEXT NOT NULL," /* The account that the robot uses in the external system. Empty means
+                               any. */
     /* The account that requested the task. NULL if the program did. */
     " account_id INTEGER REFERENCES account (id),"
     " sealed BLOB NOT NULL"
@@ -563,7 +572,7 @@ static const char version_20[] =
     "CREATE INDEX robot_task_matter ON robot_task (matter_id, id);"
     "CREATE INDEX robot_task_round ON robot_task (round);"
     "CREATE INDEX robot_task_ended ON robot_task (ended_ms);"
-    /* The steps that a robot has reported. One row may hold several. */
+    /* The script steps that a robot has reported for a task. One row may hold several steps. */
     "CREATE TABLE robot_step ("
     " id INTEGER PRIMARY KEY,"
     " task_id INTEGER NOT NULL REFERENCES robot_task (id),"
@@ -592,7 +601,8 @@ static const char version_20[] =
     " account_id INTEGER REFERENCES account (id)"
     ") STRICT;"
     "CREATE INDEX robot_question_open ON robot_question (task_id) WHERE answer IS NULL;"
-    /* The key that encrypts all credentials for other systems, wrapped by the identity vault. */
+    /* The key that encrypts the robots' credentials for external systems. It is itself encrypted
+     * with the master key for identity data. */
     "CREATE TABLE robot_key ("
     " id INTEGER PRIMARY KEY CHECK (id = 1),"
     " wrapped_key BLOB NOT NULL CHECK (length(wrapped_key) BETWEEN 1 AND 128)"
@@ -604,22 +614,26 @@ static const char version_20[] =
     " sealed BLOB NOT NULL,"
     " robot TEXT NOT NULL," /* The robot that is signed in with this account, or empty. */
     " until_ms INTEGER NOT NULL,"
-    " refused_ms INTEGER NOT NULL," /* When the system rejected the login. 0 if it works. */
+    " refused_ms INTEGER NOT NULL," /* When the external system rejected the robot's login. 0 if it
+                                       works. */
     " UNIQUE (system, name)"
     ") STRICT;"
-    /* A court's written permission to file on its site. */
+    /* A court's written permission for robots to file on its website. */
     "CREATE TABLE robot_permission ("
     " system TEXT PRIMARY KEY CHECK (length(system) BETWEEN 1 AND 64),"
-    /* The number of the court's document. */
+    /* The reference number of the court's written permission. */
     " document TEXT NOT NULL CHECK (length(document) > 0),"
-    " opens INTEGER NOT NULL CHECK (opens BETWEEN 0 AND 1440)," /* In minutes since midnight. */
+    " opens INTEGER NOT NULL CHECK (opens BETWEEN 0 AND 1440)," /* The start of the daily permitted
+                                                                   hours, in minutes since midnight.
+                                                                 */
     " closes INTEGER NOT NULL CHECK (closes BETWEEN opens AND 1440),"
-    " every_day INTEGER NOT NULL CHECK (every_day IN (0, 1))," /* 0: working days only */
+    " every_day INTEGER NOT NULL CHECK (every_day IN (0, 1))," /* 0 if robots may use the website
+                                                                  only on working days. */
     " per_hour INTEGER NOT NULL CHECK (per_hour > 0),"
     " by_whom TEXT NOT NULL,"
     " at_ms INTEGER NOT NULL"
     ") STRICT, WITHOUT ROWID;"
-    /* One row per visit of a robot to a site, for enforcing per_hour. */
+    /* One row for each visit of a robot to a website, to enforce the permitted visits per hour. */
     "CREATE TABLE robot_visit ("
     " id INTEGER PRIMARY KEY,"
     " system TEXT NOT NULL,"
@@ -632,9 +646,9 @@ static const char version_20[] =
     " seen_ms INTEGER NOT NULL,"
     " browser TEXT NOT NULL"
     ") STRICT, WITHOUT ROWID;"
-    /* The data that robots have collected about a loan, encrypted in the column `sealed`. `round`
-     * identifies the newest group of requested tasks. taken_ms is when the last task whose results
-     * are included ended, or 0 if there is none. */
+    /* The data that robots have collected about a loan, encrypted in the column `sealed`. The
+     * column `round` is the ID of the newest group of robot tasks. taken_ms is when the last task
+     * whose results are included ended, or 0. */
     "CREATE TABLE robot_collection ("
     " matter_id INTEGER PRIMARY KEY REFERENCES matter (id),"
     " round INTEGER NOT NULL,"
@@ -644,23 +658,24 @@ static const char version_20[] =
     "CREATE INDEX robot_collection_round ON robot_collection (round);"
     "CREATE INDEX robot_file_at ON robot_file (at_ms);" /* For deleting old files. */
     "CREATE INDEX robot_question_task ON robot_question (task_id);"
-    /* Scanned documents, read by OCR and confirmed by staff. scanned_paper.h defines `state`.
-     * percent is the lowest confidence of any field. `file` is emptied once a record holds the
-     * scan. */
+    /* Scanned documents, read by OCR and confirmed by staff. scanned_document.h defines `state`.
+     * The column `percent` is the lowest OCR confidence of any field. The column `file` is emptied
+     * once the scan has been recorded as evidence. */
     "CREATE TABLE scanned_paper ("
     " id INTEGER PRIMARY KEY,"
     " matter_id INTEGER NOT NULL REFERENCES matter (id),"
     " state INTEGER NOT NULL CHECK (state BETWEEN 1 AND 5),"
     " percent INTEGER NOT NULL CHECK (percent BETWEEN 0 AND 100),"
     " changed_ms INTEGER NOT NULL,"
-    /* The staff account that decided on the scan. NULL if undecided. */
+    /* The staff account that confirmed or discarded the scanned document, or NULL. */
     " account_id INTEGER REFERENCES account (id),"
     " sealed BLOB NOT NULL,"
     " file BLOB NOT NULL) STRICT;"
     "CREATE INDEX scanned_paper_next ON scanned_paper (state, percent, id);"
     "CREATE INDEX scanned_paper_changed ON scanned_paper (changed_ms);"
-    /* Restarts the job that maps customers to their loans (table person_loan), because correcting a
-     * phone number could have removed a person. */
+    /* Makes the background job that indexes each customer's loans (table person_loan) start again
+     * from the first record. Correcting a phone number could wrongly have removed a customer from
+     * that index. */
     "UPDATE person_feed SET after_record = 0;"
     /* Filings that a robot submits on a court's website. The column task_id has no foreign key,
      * because the robot's task may be deleted first. */
@@ -669,8 +684,8 @@ static const char version_20[] =
     " task_state INTEGER NOT NULL, look_ms INTEGER NOT NULL) STRICT;"
     "CREATE UNIQUE INDEX site_filing_receipt ON site_filing (system, receipt) WHERE receipt <> '';";
 
-/* Tables for recovery after the bank or the court was restored from a backup (lost_time.h,
- * found_filing.h, kept_status.h). */
+/* Tables for recovery after the bank or the court was restored from a backup
+ * (data_gap_after_restore.h, found_filing.h, kept_status.h). */
 static const char version_21[] =
     "CREATE TABLE lost_time ("
     " id INTEGER PRIMARY KEY,"
@@ -686,7 +701,7 @@ static const char version_21[] =
     " state INTEGER NOT NULL CHECK (state > 0),"
     " found_ms INTEGER NOT NULL,"
     " due_ms INTEGER NOT NULL,"
-    /* The loan to which staff have assigned the filing. */
+    /* The loan to which staff have assigned a filing that the bank discovered at a court. */
     " matter_id INTEGER REFERENCES matter (id),"
     " status TEXT NOT NULL"
     ") STRICT;"
@@ -696,7 +711,8 @@ static const char version_21[] =
     " status TEXT NOT NULL"
     ") STRICT;";
 
-/* Finds loans whose contract number differs from its normalised form (matter.h). */
+/* A table that finds a loan by the hash of its normalised contract number, if the number was
+ * originally written differently (matter.h). */
 static const char version_22[] = "CREATE TABLE matter_number ("
                                  " folded BLOB PRIMARY KEY CHECK (length(folded) = 32),"
                                  " matter_id INTEGER NOT NULL REFERENCES matter (id)"
@@ -723,18 +739,18 @@ static const char *const bank_steps[] = {
     version_7,  version_8,  version_9,       version_10,    version_11, version_12,
     version_13, version_14, version_15,      version_16,    version_17, version_18,
     version_19, version_20, version_21,      version_22,    version_23, version_24,
-    schema_loan_branches, schema_loan_changes, schema_one_loan, schema_strays,
-    schema_loan_looks, schema_former_suits,
+    schema_loan_branches, schema_loan_changes, schema_one_loan, schema_unmatched_records,
+    schema_screening_queue, schema_former_suits,
     schema_mendings,
     schema_seals,
     schema_loan_index, schema_setting_changes,
     schema_demand_answers,
-    schema_duties, schema_kept_lives,
+    schema_todo_assignments, schema_kept_lives,
     schema_reminders,
     schema_waivers, schema_notice_letters,
-    schema_hearing_goers,
+    schema_hearing_attendees,
     schema_motions,
-    schema_look_order,
+    schema_screening_order,
     schema_change_counts,
     schema_former_approvals, schema_settlements,
     schema_staff,

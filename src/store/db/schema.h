@@ -22,11 +22,12 @@ struct schema {
     size_t             early_n;
 };
 extern const struct schema schema_bank, schema_court, schema_identity;
-/* These migration steps are only for the courts' database, and are defined in schema_court.c. */
+/* These migration steps are only for the courts' database, and are defined in
+ * schema_court_filings.c. */
 extern const char schema_filings_1[], schema_filings_2[], schema_filings_3[], schema_filings_4[];
 extern const char schema_desk_steps[], schema_desk_indexes[];
 extern const char schema_compared_suits[];
-/* Migration steps for the exchange with the courts' case system (schema_case_system.c). */
+/* Migration steps for the exchange with the courts' case system (schema_case_management_sync.c). */
 extern const char schema_case_requests[], schema_case_exchange[];
 extern const char schema_staff[];
 extern const char schema_record_deliveries[];
@@ -35,22 +36,22 @@ extern const char schema_appeals[];
 extern const char schema_record_parts[];
 extern const char schema_spending[];
 extern const char schema_tally_plans[];
-/* The migration step that gives each contract number one loan, in both the bank's and the courts'
- * database (schema_loan.c). */
+/* The migration step that ensures that each contract number belongs to exactly one loan. It runs in
+ * both the bank's and the courts' database (schema_loan_indexes_and_edits.c). */
 extern const char schema_one_loan[];
-/* The bank's migration steps for unmatched records and for suits' previous versions
- * (schema_loan.c). */
-extern const char schema_strays[], schema_former_suits[];
+/* The bank's migration steps that create the tables for records that name an unknown contract, and
+ * for the previous versions of suits (schema_loan_indexes_and_edits.c). */
+extern const char schema_unmatched_records[], schema_former_suits[];
 extern const char schema_former_approvals[];
-extern const char schema_loan_branches[], schema_loan_changes[], schema_loan_looks[];
-extern const char schema_mendings[], schema_look_order[];
+extern const char schema_loan_branches[], schema_loan_changes[], schema_screening_queue[];
+extern const char schema_mendings[], schema_screening_order[];
 /* The bank's migration step for documents with its official seal (schema_stamped_documents.c). */
 extern const char schema_seals[];
 extern const char schema_reminders[];
 extern const char schema_audit_lines[];
 extern const char schema_desk_batches[];
 extern const char schema_file_lists[];
-extern const char schema_hearing_goers[];
+extern const char schema_hearing_attendees[];
 extern const char schema_callers[];
 extern const char schema_loan_index[], schema_setting_changes[];
 extern const char schema_demand_answers[];
@@ -61,19 +62,19 @@ extern const char schema_customer_phone[], schema_kept_files[];
 extern const char schema_notice_letters[];
 extern const char schema_procedures[];
 extern const char schema_suit_handovers[];
-/* The bank's migration step for to-do items (schema_todo.c). */
-extern const char schema_duties[];
+/* The bank's migration step for to-do items (schema_todo_assignments.c). */
+extern const char schema_todo_assignments[];
 /* The bank's migration step for counters of table changes (schema_change_counters.c). */
 extern const char schema_change_counts[];
 extern const char schema_settlements[], schema_stand_in_counts[];
 extern const char schema_privacy[];
 extern const char schema_kept_lives[];
 extern const char schema_journal_position[];
-/* The bank's migration step for motions in suits (schema_motion.c). */
+/* The bank's migration step for motions in suits (schema_suit_motions.c). */
 extern const char schema_motions[];
 
-/* A table in both the business and the identity database. It holds the generation of the master key
- * that wraps that database's keys. */
+/* SQL that creates a table in both the main database and the one for identity data. The table holds
+ * the generation number of the master key that encrypts that database's data keys. */
 #define CREATE_VAULT_STATE                                                                         \
     "CREATE TABLE vault_state ("                                                                   \
     " id INTEGER PRIMARY KEY CHECK (id IN (1, 2)),"                                                \

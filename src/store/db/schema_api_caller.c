@@ -1,7 +1,7 @@
 #include "store/db/schema.h"
 
 /* Creates the tables for the systems that may call the bank's API (store/people/api_caller.h), and
- * for customers' single-use sign-in tickets (customer_ticket.h). */
+ * for customers' single-use sign-in tickets (customer_sign_in_ticket.h). */
 const char schema_callers[] = "CREATE TABLE caller ("
                               " name TEXT NOT NULL PRIMARY KEY,"
                               " state INTEGER NOT NULL,"

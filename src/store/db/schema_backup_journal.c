@@ -1,7 +1,7 @@
 #include "store/db/schema.h"
 
 /* Creates the one-row table that says how far the backup journal has been written
- * (store/operation/journal_position.h). Only PostgreSQL installations write the row. */
+ * (store/operation/backup_journal_position.h). Only PostgreSQL installations write the row. */
 const char schema_journal_position[] = "CREATE TABLE journal_position ("
                                        " id INTEGER PRIMARY KEY CHECK (id = 1),"
                                        " number INTEGER NOT NULL CHECK (number > 0),"

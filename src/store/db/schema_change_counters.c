@@ -1,8 +1,8 @@
 #include "store/db/schema.h"
 
 /* Builds a trigger that counts one kind of write to a table, so that readers can tell whether
- * anything has changed (store/operation/change_count.h). Triggers cover every writer, including
- * other processes and older program versions. */
+ * anything has changed (store/operation/table_change_counter.h). Triggers cover every writer,
+ * including other processes and older program versions. */
 #define COUNT_EVENT(table, name, event, topic)                                                     \
     "CREATE TRIGGER count_" table "_" name " AFTER " event " ON " table " BEGIN"                   \
     " INSERT INTO change_count (topic, n) VALUES (" topic ", 1)"                                   \
@@ -25,7 +25,7 @@ const char schema_change_counts[] =
     COUNT_CHANGES("joined_matter", "2");
 
 /* Creates the table with one row for each loan on which a settlement was offered
- * (store/litigation/settlement_row.h). */
+ * (store/litigation/loan_settlement_row.h). */
 const char schema_settlements[] =
     "CREATE TABLE settlement ("
     " matter_id INTEGER PRIMARY KEY REFERENCES matter (id),"
@@ -38,7 +38,8 @@ const char schema_settlements[] =
     "CREATE INDEX settlement_ended ON settlement (ended_day, matter_id);"
     COUNT_CHANGES("settlement", "1");
 
-/* Counts the changes to the table of absent staff's deputies. This is a separate migration step,
- * because the courts' database has that table too but no change counters. */
+/* Adds triggers that count the writes to the table of absent staff and their deputies. This is a
+ * separate migration step, because the courts' database has that table too but no write
+ * counters. */
 const char schema_stand_in_counts[] = COUNT_CHANGES("stand_in", "1");
 // clang-format on

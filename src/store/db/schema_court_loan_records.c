@@ -1,7 +1,7 @@
 #include "store/db/schema.h"
 
 /* Creates the table in which a court keeps a sued loan's records, one row for each batch received
- * (store/court/loan_entry_batch.h). The column `sealed` is encrypted with the key of the
+ * (store/court/loan_evidence_batch.h). The column `sealed` is encrypted with the key of the
  * organisation that filed the suit. */
 const char schema_record_parts[] = "CREATE TABLE record_part ("
                                    " id INTEGER PRIMARY KEY,"

@@ -1,6 +1,6 @@
 #include "store/db/schema.h"
 
-/* Letters to debtors (store/litigation/notice_letter.h). */
+/* Letters to debtors (store/litigation/debtor_notice_letter_table.h). */
 const char schema_notice_letters[] =
     "CREATE TABLE notice_letter ("
     " id INTEGER PRIMARY KEY,"

@@ -20,10 +20,11 @@ const char schema_loan_branches[] = "CREATE TABLE loan_branch ("
                                     "CREATE INDEX record_branch_matter ON record (matter_id, id)"
                                     " WHERE kind IN ('loan.contract', 'evidence.correction');";
 
-/* Builds a trigger that marks a loan as changed, so that the staff's lists are refreshed
- * (loan_change.h) and no writer can forget to. In the triggers' conditions, suit state 5 means that
- * the first draft is in progress, basis 0 marks an invalidated list entry, and a one-byte wrapped
- * key marks a destroyed loan. */
+/* Builds a trigger that marks a loan as changed (loan_change_feed.h), so that the staff's lists are
+ * refreshed whichever code wrote the change. The triggers' conditions use these values:
+ * - a suit's state 5: its first draft is in progress;
+ * - a cached list entry's basis 0: the entry was invalidated;
+ * - a loan key of one byte: the loan was destroyed. */
 #define RECORD_LOAN_CHANGE(name, event, loan)                                                      \
     "CREATE TRIGGER " name " AFTER " event " BEGIN INSERT INTO loan_change (place, matter_id)"     \
     " SELECT (SELECT coalesce(max(place), 0) + 1 FROM loan_change), " loan                         \
@@ -48,10 +49,10 @@ const char schema_loan_changes[] =
                 " WHEN length(NEW.wrapped_key) = 1", "NEW.id WHERE true");
 // clang-format on
 
-/* Creates the schedule for checking whether the bank can sue on each loan (screening_queue.h).
- * Every group of records (matter) starts as due, and its first check finds out whether it is a
- * loan. */
-const char schema_loan_looks[] =
+/* Creates the queue for checking whether the bank can sue on each loan
+ * (pre_suit_screening_queue.h). All existing groups of records (matters) are queued at once. The
+ * first check of a group finds out whether it belongs to a loan at all. */
+const char schema_screening_queue[] =
     "CREATE TABLE loan_look ("
     " loan_id INTEGER PRIMARY KEY REFERENCES matter (id),"
     " due_ms INTEGER NOT NULL,"
@@ -69,9 +70,9 @@ const char schema_loan_looks[] =
     ") STRICT;"
     "INSERT INTO look_feed SELECT 1, coalesce(max(id), 0), 0, 0, 0, 0 FROM record;";
 
-/* Creates the schedule of each loan's tallies, which are records that show a court that no record
- * was dropped from the loan's end (tally_plan.h). A second table holds when tallies were
- * introduced. */
+/* Creates the schedule of each loan's completeness markers (completeness_marker_schedule.h). Such a
+ * marker is a record that shows a court that no later record of the loan was withheld. A second
+ * table holds since when markers have been written. */
 const char schema_tally_plans[] = "CREATE TABLE tally_plan ("
                                   " loan_id INTEGER PRIMARY KEY REFERENCES matter (id),"
                                   " default_day INTEGER NOT NULL,"

@@ -2,8 +2,8 @@
 #include "store/db/schema.h"
 
 /* Creates the cache of each loan's history, from which deadlines are calculated
- * (store/litigation/loan_history_cache.h). The INSERT also schedules a check of the loans that have
- * no drawdown but may have deadlines. */
+ * (store/litigation/loan_history_cache.h). It also queues the loans that have no drawdown but may
+ * have deadlines, so that their history gets cached too. */
 const char schema_kept_lives[] =
     "CREATE TABLE kept_life ("
     " place INTEGER PRIMARY KEY,"

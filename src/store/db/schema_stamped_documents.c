@@ -1,7 +1,7 @@
 #include "store/db/schema.h"
 
-/* Documents that bear the bank's seal (stamped_pages.h). The large column comes last, so that
- * listing never reads it. */
+/* Documents that bear the bank's seal (stamped_document_pages.h). The large column comes last, so
+ * that listing never reads it. */
 const char schema_seals[] = "CREATE TABLE sealed_part ("
                             " id INTEGER PRIMARY KEY,"
                             " suit_id INTEGER NOT NULL REFERENCES suit (id),"

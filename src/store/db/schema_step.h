@@ -14,6 +14,6 @@
 #include "store/db/schema.h"
 
 /* Checks that migration step number `version`, counted from 1, only adds to the schema or drops
- * what an earlier step declared obsolete (else GZ_MALFORMED). *oldest is the number of steps that a
- * program must know to keep running after this step. */
+ * what an earlier step declared obsolete. GZ_MALFORMED: it does more. *oldest receives the lowest
+ * schema version that a program must support to keep running after this step. */
 enum gz_err schema_step_check(const struct schema *schema, uint64_t version, uint64_t *oldest);

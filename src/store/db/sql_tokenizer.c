@@ -14,8 +14,8 @@ static struct bytes skip_blanks(struct bytes s)
     }
 }
 
-/* A doubled quote splits a string into two adjacent tokens, which is harmless because both are
- * copied unchanged. */
+/* Returns the length of the SQL token at the start of s. A string with a doubled quote counts as
+ * two adjacent tokens, which is harmless because both are copied unchanged. */
 static size_t token_length(struct bytes s)
 {
     if (s.n == 0) return 0;
@@ -37,7 +37,7 @@ struct bytes sql_next_token(struct bytes *rest)
     return bytes_slice(s, 0, n);
 }
 
-struct bytes sql_next_name(struct bytes *rest)
+struct bytes sql_take_identifier(struct bytes *rest)
 {
     const struct bytes name = sql_next_token(rest);
     return name.n > 2 && name.p[0] == '"' ? bytes_slice(name, 1, name.n - 1) : name;
@@ -74,14 +74,14 @@ bool sql_has_word(struct bytes sql, struct bytes word)
     return false;
 }
 
-bool sql_begins_table_clause(struct bytes s)
+bool sql_starts_with_table_reference(struct bytes s)
 {
     return (sql_take_phrase(&s, "FROM") || sql_take_phrase(&s, "JOIN") ||
             sql_take_phrase(&s, "INTO") || sql_take_phrase(&s, "UPDATE")) &&
            !sql_begins_with(s, "(");
 }
 
-struct bytes sql_take_until(struct bytes *rest, const char *phrase)
+struct bytes sql_take_until_phrase(struct bytes *rest, const char *phrase)
 {
     const struct bytes all = *rest;
     for (int depth = 0; rest->n > 0;) {
@@ -97,8 +97,8 @@ bool sql_take_statement(struct bytes *script, struct bytes *statement)
 {
     const struct bytes all = skip_blanks(*script);
     *script = all;
-    if (sql_begins_with(all, "CREATE TRIGGER")) (void)sql_take_until(script, "; END");
+    if (sql_begins_with(all, "CREATE TRIGGER")) (void)sql_take_until_phrase(script, "; END");
     const size_t body = all.n - script->n;
-    *statement = bytes_slice(all, 0, body + sql_take_until(script, ";").n);
+    *statement = bytes_slice(all, 0, body + sql_take_until_phrase(script, ";").n);
     return all.n > 0;
 }

@@ -8,7 +8,7 @@
  * empty at the end. */
 struct bytes sql_next_token(struct bytes *rest);
 /* Consumes and returns the next token of *rest, without the quotes if it is a quoted name. */
-struct bytes sql_next_name(struct bytes *rest);
+struct bytes sql_take_identifier(struct bytes *rest);
 /* Consumes the tokens of phrase if *rest begins with them, and returns whether it did. */
 bool         sql_take_phrase(struct bytes *rest, const char *phrase);
 bool         sql_begins_with(struct bytes sql, const char *phrase);
@@ -17,10 +17,10 @@ bool         sql_has_phrase(struct bytes sql, const char *phrase);
  * quoted texts. */
 bool         sql_has_word(struct bytes sql, struct bytes word);
 /* Returns whether sql begins with FROM, JOIN, INTO or UPDATE and a table name. */
-bool         sql_begins_table_clause(struct bytes sql);
+bool         sql_starts_with_table_reference(struct bytes sql);
 /* Returns the SQL before the first occurrence of phrase outside parentheses, and consumes the
  * phrase too. Without a match, it consumes and returns everything. */
-struct bytes sql_take_until(struct bytes *rest, const char *phrase);
+struct bytes sql_take_until_phrase(struct bytes *rest, const char *phrase);
 /* Consumes the next statement of a script, and returns it without its semicolon. A trigger includes
  * its body. Returns false at the end. */
 bool         sql_take_statement(struct bytes *script, struct bytes *statement);

@@ -1,13 +1,13 @@
-/* A delivery is a submitted batch file and its outcome, as shown in the bank's web UI. Its counts
- * come from its batch and grow while the file is read. Errors in its rows go into a report, which
- * is encrypted and kept for only a few days, because rows contain personal data. */
+/* Tracks each submitted batch file (a "delivery") and the outcome of importing it, for the bank's
+ * web UI. The row counts grow while the file is read. Errors in rows go into a report, which is
+ * encrypted and kept for only a few days, because rows contain personal data. */
 #pragma once
 #include "core/crypto/hash.h"
 #include "host/path_text.h"
 #include "store/evidence/batch.h"
 
 enum {
-    DELIVERY_PAGE = 50, /* Rows per page of delivery_list. */
+    DELIVERY_PAGE = 50, /* The most submitted batch files that one call lists. */
     DELIVERY_FOLDER_MAX = 64,
     DELIVERY_REASON_MAX = 1024,
     DELIVERY_KEY_MAX = 128,
@@ -15,8 +15,8 @@ enum {
     DELIVERY_PERSON_MAX = 96,
 };
 
-/* How a file was submitted, and its state. Both are stored as numbers, so never change the
- * values. */
+/* How a batch file was submitted: by command, through the watched folder, or in the web UI. This
+ * enum and the next are stored as numbers, so never change the values. */
 enum delivery_door { DOOR_UNKNOWN = 0, DOOR_COMMAND = 1, DOOR_INBOX = 2, DOOR_PAGE = 3 };
 enum delivery_state {
     DELIVERY_WAITING = 1, /* The uploaded file waits to be read. */
@@ -26,10 +26,11 @@ enum delivery_state {
     DELIVERY_UNREADABLE = 5, /* No row was read. `reason` says why. */
     DELIVERY_BROKEN_OFF = 6, /* Interrupted after some of the rows. */
 };
-/* Returns how a file was submitted, such as "page". */
-const char *delivery_channel_name(enum delivery_door d);
-/* Returns the state's name, such as "read_again". */
-const char *delivery_state_name(enum delivery_state s);
+/* Returns the name of the channel through which a batch file arrived: "command", "inbox", "page"
+ * (the web UI) or "unknown". */
+const char *batch_file_delivery_channel_name(enum delivery_door d);
+/* Returns the name of a batch file's processing state, such as "waiting". */
+const char *batch_file_delivery_state_name(enum delivery_state s);
 
 struct delivery {
     int64_t             id;
@@ -46,54 +47,60 @@ struct delivery {
     uint64_t            file;  /* The file's number in its upload folder. */
     uint64_t            lines; /* The file's line count, an estimate of its rows. */
     char                reason[DELIVERY_REASON_MAX + 1];
-    struct batch        batch; /* The ID and counts are 0 if no batch was started. */
+    /* The batch that was imported from the file. Its ID and counts are 0 if the import has not
+     * begun. */
+    struct batch        batch;
 };
 
-/* Adds the delivery and sets d->id. Requires a transaction. */
+/* Stores a newly submitted batch file's row and sets d->id. Requires a transaction. */
 enum gz_err delivery_add(struct db *db, struct delivery *d);
-/* Updates every field except `id`, `name`, `door`, `person`, `given_ms` and `mends`. Requires a
- * transaction. */
+/* Updates a submitted batch file's progress: its state, end time, upload folder, file number, line
+ * count, failure reason and batch ID. Requires a transaction. */
 enum gz_err delivery_set(struct db *db, const struct delivery *d);
 /* Reads the submitted batch file's row with this ID. GZ_MISSING: there is none. */
-enum gz_err delivery_get(struct db *db, int64_t id, struct delivery *out);
-/* Finds the first submitted file in d's chain of corrections. That file's name determines what kind
- * of rows all of them hold. */
+enum gz_err batch_file_delivery_get(struct db *db, int64_t id, struct delivery *out);
+/* Finds the first batch file in a series of corrections: the one whose rejected rows `d` corrects,
+ * directly or indirectly. That file's name determines what kind of rows the whole series holds. */
 enum gz_err delivery_origin(struct db *db, const struct delivery *d, struct delivery *out);
-/* Returns the oldest waiting delivery. GZ_MISSING: there is none. */
-enum gz_err delivery_oldest_waiting(struct db *db, struct delivery *out);
-/* Returns the first waiting delivery with an ID above `after` that is next in its folder. Folders
- * with a delivery in progress are skipped. GZ_MISSING: there is none. */
-enum gz_err delivery_next_in_idle_folder(struct db *db, int64_t after, struct delivery *out);
+/* Returns the oldest batch file that waits to be read. GZ_MISSING: there is none. */
+enum gz_err batch_file_delivery_oldest_waiting(struct db *db, struct delivery *out);
+/* Returns the first waiting batch file with an ID above after_id that is next in line in its upload
+ * folder. Folders with a file being imported are skipped. GZ_MISSING: there is none. */
+enum gz_err batch_file_next_waiting_in_idle_folder(struct db *db, int64_t after_id,
+                                                   struct delivery *out);
 typedef enum gz_err (*delivery_visitor)(void *ctx, const struct delivery *d);
-/* Visits up to DELIVERY_PAGE deliveries, newest first, whose folder name begins with `folder` and
- * whose ID is below `before`. 0 starts at the newest. */
-enum gz_err delivery_list(struct db *db, struct bytes folder, int64_t before,
-                          delivery_visitor visit, void *ctx);
-/* Reports whether any delivery submitted before before_ms is still waiting or being read. */
-enum gz_err delivery_any_unfinished_before(struct db *db, int64_t before_ms, bool *out);
-/* Reports whether an unfinished delivery still needs this folder. */
-enum gz_err delivery_folder_is_in_use(struct db *db, struct bytes folder, bool *out);
-/* Reports whether the database has any delivery from this folder. */
-enum gz_err delivery_exists_for_folder(struct db *db, struct bytes folder, bool *out);
-/* At start-up, resets the deliveries that the previous process was reading. Uploads from the web UI
- * wait again. The others become DELIVERY_BROKEN_OFF, because their files were not kept. Requires a
- * transaction. */
-enum gz_err delivery_reset_interrupted(struct db *db);
+/* Visits up to DELIVERY_PAGE submitted batch files, newest first, whose upload folder's name begins
+ * with folder_prefix and whose ID is below before_id. A before_id of 0 starts at the newest. */
+enum gz_err batch_file_delivery_list(struct db *db, struct bytes folder_prefix, int64_t before_id,
+                                     delivery_visitor visit, void *ctx);
+/* Reports whether any batch file submitted before before_ms is still waiting or being read. */
+enum gz_err batch_file_any_unfinished_before(struct db *db, int64_t before_ms, bool *out);
+/* Reports whether a batch file in this upload folder is still waiting or being read. */
+enum gz_err batch_upload_folder_is_in_use(struct db *db, struct bytes folder, bool *out);
+/* Reports whether the database knows any batch file from this upload folder. */
+enum gz_err batch_upload_folder_has_delivery(struct db *db, struct bytes folder, bool *out);
+/* At start-up, resets the batch files that the previous process was reading. Files uploaded in the
+ * web UI are queued again. The others become DELIVERY_BROKEN_OFF, because no copy of them was kept.
+ * Requires a transaction. */
+enum gz_err batch_file_delivery_reset_interrupted(struct db *db);
 /* Counts the batch's records that the courts have not cosigned yet. */
-enum gz_err delivery_count_unpublished(struct db *db, int64_t batch_id, uint64_t *n);
+enum gz_err batch_count_unpublished_records(struct db *db, int64_t batch_id, uint64_t *n);
 
-struct delivery_error_report {
-    int64_t      delivery_id, until_ms;
-    struct bytes wrapped_key, text, file; /* text and file (the bad rows) are encrypted. */
+struct batch_file_error_report {
+    int64_t      delivery_id, expires_ms;
+    /* The report's text and the file of bad rows are encrypted. */
+    struct bytes wrapped_key, text, bad_rows_file;
 };
 /* Stores the report of errors in a submitted file, replacing any earlier one. Requires a
  * transaction. */
-enum gz_err delivery_add_error_report(struct db *db, const struct delivery_error_report *r);
-/* Reads a delivery's report, appending to text and file unless they are NULL. GZ_MISSING: there is
- * no report, or it has expired. */
-enum gz_err delivery_get_error_report(struct db *db, int64_t id, struct delivery_error_report *out,
-                                      uint8_t wrapped_key[DELIVERY_KEY_MAX], struct buf *text,
-                                      struct buf *file);
-/* Deletes the reports that have expired by now_ms, or all with INT64_MAX. Requires a
- * transaction. */
+enum gz_err batch_file_delivery_add_error_report(struct db                            *db,
+                                                 const struct batch_file_error_report *r);
+/* Reads a batch file's error report. Its text and the file of rejected rows are appended to the
+ * given buffers, unless these are NULL. GZ_MISSING: there is no report, or it has expired. */
+enum gz_err batch_file_delivery_get_error_report(struct db *db, int64_t id,
+                                                 struct batch_file_error_report *out,
+                                                 uint8_t     wrapped_key[DELIVERY_KEY_MAX],
+                                                 struct buf *text, struct buf *bad_rows_file);
+/* Deletes the batch files' error reports that have expired by now_ms, or all with INT64_MAX.
+ * Requires a transaction. */
 enum gz_err delivery_forget_reports(struct db *db, int64_t now_ms);

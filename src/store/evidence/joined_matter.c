@@ -1,12 +1,12 @@
 #include "store/evidence/joined_matter.h"
 
 #include "store/db/row_sum.h"
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 #include "store/loan_matters.h"
 
 #define JOINED "SELECT matter_id, loan_id, joined_size, row_sum FROM joined_matter WHERE "
 
-static struct row_sum joined_row_checksum(int64_t matter_id, struct joined_loan loan)
+static struct row_sum merged_loan_row_checksum(int64_t matter_id, struct joined_loan loan)
 {
     struct row_sum sum;
     row_sum_init(&sum, "joined_matter");
@@ -16,8 +16,8 @@ static struct row_sum joined_row_checksum(int64_t matter_id, struct joined_loan 
     return sum;
 }
 
-/* Finds the loan to which a group of records (matter) belongs. All joined_matter rows of a loan
- * have the same loan_id and joined_size, so the query may read any one. */
+/* Finds the loan to which a group of records (matter) belongs. The query may read any of that
+ * loan's rows, because all of them hold the same loan ID and record count. */
 enum gz_err joined_matter_get(struct db *db, int64_t matter_id, struct joined_loan *out)
 {
 
@@ -26,7 +26,7 @@ enum gz_err joined_matter_get(struct db *db, int64_t matter_id, struct joined_lo
     if (e == GZ_MISSING) *out = (struct joined_loan){.id = matter_id};
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     const struct joined_loan loan = {column_i64(&q, 1), column_u64(&q, 2)};
-    const struct row_sum     sum = joined_row_checksum(column_i64(&q, 0), loan);
+    const struct row_sum     sum = merged_loan_row_checksum(column_i64(&q, 0), loan);
     TRY(row_sum_check(&sum, &q, 3));
     *out = loan;
     return GZ_OK;
@@ -53,31 +53,33 @@ static enum gz_err count_records_of_both_loans(struct db *db, int64_t loan_id, i
     return DB_VALUE(out, db, "SELECT " LOAN_SIZE("?1") " + " LOAN_SIZE("?2"), loan_id, other_id);
 }
 
-static enum gz_err assign_matter_to_loan(struct db *db, int64_t matter_id, struct joined_loan loan)
+static enum gz_err assign_record_group_to_loan(struct db *db, int64_t matter_id,
+                                               struct joined_loan loan)
 {
     static const char sql[] = "INSERT INTO joined_matter"
                               " (matter_id, loan_id, joined_size, row_sum) VALUES (?, ?, ?, ?)"
                               " ON CONFLICT (matter_id) DO UPDATE SET loan_id = excluded.loan_id,"
                               " joined_size = excluded.joined_size, row_sum = excluded.row_sum";
 
-    const struct row_sum sum = joined_row_checksum(matter_id, loan);
+    const struct row_sum sum = merged_loan_row_checksum(matter_id, loan);
     const struct hash    digest = row_sum_end(&sum);
     return DB_RUN(db, sql, matter_id, loan.id, loan.joined_size, BLOB(BYTES_OF(digest.b)));
 }
 
-static enum gz_err reassign_all_matters(struct db *db, int64_t from_id, struct joined_loan loan)
+static enum gz_err move_record_groups_to_loan(struct db *db, int64_t from_loan_id,
+                                              struct joined_loan loan)
 {
     enum gz_err e;
-    for (int64_t id = 0; (e = joined_matter_next(db, from_id, &id)) == GZ_OK;)
-        if (id != loan.id) TRY(assign_matter_to_loan(db, id, loan));
+    for (int64_t id = 0; (e = joined_matter_next(db, from_loan_id, &id)) == GZ_OK;)
+        if (id != loan.id) TRY(assign_record_group_to_loan(db, id, loan));
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-enum gz_err joined_matter_add(struct db *db, int64_t loan_id, int64_t other_id)
+enum gz_err merge_duplicate_loans(struct db *db, int64_t loan_id, int64_t other_id)
 {
     struct joined_loan loan = {.id = loan_id};
     assert(loan_id != other_id);
     TRY(count_records_of_both_loans(db, loan_id, other_id, &loan.joined_size));
-    TRY(reassign_all_matters(db, loan_id, loan));
-    return reassign_all_matters(db, other_id, loan);
+    TRY(move_record_groups_to_loan(db, loan_id, loan));
+    return move_record_groups_to_loan(db, other_id, loan);
 }

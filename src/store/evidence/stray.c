@@ -1,6 +1,6 @@
 #include "store/evidence/stray.h"
 
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 #include "store/loan_matters.h"
 
 enum gz_err unmatched_record_add(struct db *db, struct bytes uuid, int64_t loan_id,
@@ -18,11 +18,11 @@ enum gz_err stray_remove_loan(struct db *db, int64_t loan_id)
     return DB_RUN(db, "DELETE FROM stray WHERE loan_id = ?", loan_id);
 }
 
-enum gz_err unmatched_remove_annotated(struct db *db, int64_t note_id)
+enum gz_err unmatched_record_remove_by_annotation(struct db *db, int64_t annotation_id)
 {
     static const char sql[] =
         "DELETE FROM stray WHERE record_id = (SELECT about FROM annotation WHERE record_id = ?)";
-    return DB_RUN(db, sql, note_id);
+    return DB_RUN(db, sql, annotation_id);
 }
 
 enum gz_err loan_has_unmatched_records(struct db *db, int64_t loan_id, bool *out)
@@ -30,21 +30,22 @@ enum gz_err loan_has_unmatched_records(struct db *db, int64_t loan_id, bool *out
     return DB_VALUE(out, db, "SELECT EXISTS (SELECT 1 FROM stray WHERE loan_id = ?)", loan_id);
 }
 
-enum gz_err unmatched_record_next(struct db *db, const struct unmatched_query *query,
-                                  struct unmatched_record *out)
+enum gz_err unmatched_record_next(struct db *db, const struct unmatched_record_filter *query,
+                                  struct unmatched_loan_record *out)
 {
     static const char sql[] =
         "SELECT s.record_id, s.loan_id, r.received_ms, s.reason, r.uuid, r.kind FROM stray s"
         " CROSS JOIN record r ON r.id = s.record_id WHERE s.record_id > ?1 AND +r.received_ms < ?2"
         " AND (?3 = 0 OR r.batch_id = ?3) AND (length(?4) = 0 OR r.source = ?4)"
         " ORDER BY s.record_id LIMIT 1";
-    DB_FIRST_ROW(q, db, sql, query->after, query->until_ms, query->batch_id,
+    DB_FIRST_ROW(q, db, sql, query->after_id, query->until_ms, query->batch_id,
                  query->source.n > 0 ? query->source : BYTES_LIT(""));
-    struct unmatched_record s = {
-        .record_id = column_i64(&q, 0),
-        .loan_id = column_i64(&q, 1),
-        .received_ms = column_i64(&q, 2),
-        .reason = column_i64(&q, 3) == UNMATCHED_NOTE ? UNMATCHED_NOTE : UNMATCHED_CONTRACT};
+    struct unmatched_loan_record s = {.record_id = column_i64(&q, 0),
+                                      .loan_id = column_i64(&q, 1),
+                                      .received_ms = column_i64(&q, 2),
+                                      .reason = column_i64(&q, 3) == UNMATCHED_LOAN_NOTE
+                                                    ? UNMATCHED_LOAN_NOTE
+                                                    : UNMATCHED_CONTRACT};
     TRY(column_text(&q, 4, s.uuid, sizeof s.uuid));
     TRY(column_text(&q, 5, s.kind, sizeof s.kind));
     TRY(search_origin(db, &(struct record){.id = s.record_id}, &s.origin));
@@ -52,10 +53,11 @@ enum gz_err unmatched_record_next(struct db *db, const struct unmatched_query *q
     return GZ_OK;
 }
 
-/* --- the job's input -------------------------------------------------------------------------- */
+/* --- records not yet checked for naming an unknown contract or loan note ---------------------- */
 
-enum gz_err unchecked_records_next_batch(struct db              *db,
-                                         struct unchecked_record out[UNMATCHED_BATCH], size_t *n)
+enum gz_err records_awaiting_loan_match_read(struct db                        *db,
+                                             struct record_awaiting_loan_match out[UNMATCHED_BATCH],
+                                             size_t                           *n)
 {
     // clang-format off
     static const char sql[] =
@@ -65,7 +67,7 @@ enum gz_err unchecked_records_next_batch(struct db              *db,
     enum gz_err e;
     DB_QUERY(q, db, sql, UNMATCHED_BATCH);
     for (*n = 0; (e = statement_row(&q)) == GZ_OK; (*n)++) {
-        struct unchecked_record *r = &out[*n];
+        struct record_awaiting_loan_match *r = &out[*n];
         r->id = column_i64(&q, 0);
         r->loan_id = column_i64(&q, 1);
         r->received_ms = column_i64(&q, 2);
@@ -75,9 +77,9 @@ enum gz_err unchecked_records_next_batch(struct db              *db,
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-enum gz_err unchecked_records_mark_checked(struct db *db, int64_t record_id)
+enum gz_err records_mark_loan_match_checked(struct db *db, int64_t last_record_id)
 {
-    return DB_RUN(db, "UPDATE stray_feed SET after_record = ?", record_id);
+    return DB_RUN(db, "UPDATE stray_feed SET after_record = ?", last_record_id);
 }
 
 enum gz_err loan_next_uncorrected_drawdown(struct db *db, int64_t loan_id, int64_t *record_id)

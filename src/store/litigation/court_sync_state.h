@@ -1,5 +1,5 @@
-/* The bank's read position in the court's list of filings, and a cached copy of the court's rules.
- * Both can be fetched from the court again. */
+/* How far the bank has read the court's list of filings, and a cached copy of the court's rules for
+ * online filing. Both can be fetched from the court again. */
 #pragma once
 #include "base/buf.h"
 #include "store/db/db.h"
@@ -8,15 +8,15 @@ enum { COURT_NEXT_MAX = 64 };
 
 struct court_sync_state {
     /* The cursor in the court's list of filings. "" starts at the beginning. */
-    char       next[COURT_NEXT_MAX + 1];
-    int64_t    whole_ms; /* When the court's whole list of filings was last read. */
+    char       next_cursor[COURT_NEXT_MAX + 1];
+    int64_t    full_read_ms; /* When the court's whole list of filings was last read. */
     /* When the bank last caught up with the changes to the court's list of filings. */
-    int64_t    read_ms;
-    /* The court's rules as received, in JSON. Empty if never read. */
-    struct buf policy;
+    int64_t    synced_ms;
+    /* The court's rules for online filing, as the JSON received. Empty if never fetched. */
+    struct buf court_rules;
 };
 void        court_sync_state_fini(struct court_sync_state *f); /* Use with DEFER. */
-/* Reads the bank's position in the court's list of filings, and the court's cached rules. *out is
- * {0} if nothing is stored. */
+/* Reads how far the bank has read the court's list of filings, and the court's cached filing rules.
+ * *out is {0} if nothing is stored. */
 enum gz_err court_sync_state_get(struct db *db, struct court_sync_state *out);
 enum gz_err court_sync_state_set(struct db *db, const struct court_sync_state *f);

@@ -1,7 +1,7 @@
 #include "store/litigation/filing.h"
 
 #include "store/db/row_sum.h"
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 
 #define COLUMNS                                                                                    \
     "id, matter_id, suit_id, reference, kind, state, version, fence_s, sent_s, tries, due_s,"      \
@@ -24,9 +24,9 @@ static struct row_sum filing_row_checksum(const struct filing *f)
     row_sum_u64(&sum, (uint64_t)f->suit_id);
     row_sum_bytes(&sum, bytes_str(f->reference));
     row_sum_bytes(&sum, bytes_str(f->kind));
-    row_sum_u64(&sum, (uint64_t)c->state << 32 | c->tries);
+    row_sum_u64(&sum, (uint64_t)c->state << 32 | c->retry_count);
     row_sum_u64(&sum, c->version);
-    row_sum_u64(&sum, (uint64_t)c->fence_s);
+    row_sum_u64(&sum, (uint64_t)c->in_flight_until_s);
     row_sum_u64(&sum, (uint64_t)c->sent_s);
     row_sum_u64(&sum, (uint64_t)f->due_s);
     row_sum_u64(&sum, (uint64_t)f->filed_by);
@@ -35,7 +35,8 @@ static struct row_sum filing_row_checksum(const struct filing *f)
     row_sum_bytes(&sum, buf_bytes(&f->sealed));
     row_sum_bytes(&sum, buf_bytes(&f->status));
     row_sum_bytes(&sum, buf_bytes(&f->receipt));
-    /* An empty batch name is left out, so that checksums from before that column stay valid. */
+    /* An empty batch name is not added to the checksum, so that rows written before the column
+     * `batch` existed keep valid checksums. */
     if (f->batch[0] != 0) row_sum_bytes(&sum, bytes_str(f->batch));
     return sum;
 }
@@ -48,9 +49,9 @@ static enum gz_err read_filing(const struct statement *q, struct filing *out)
                        .suit_id = column_i64(q, 2),
                        .context = {.state = (enum filing_state)column_i64(q, 5),
                                    .version = column_u64(q, 6),
-                                   .fence_s = column_i64(q, 7),
+                                   .in_flight_until_s = column_i64(q, 7),
                                    .sent_s = column_i64(q, 8),
-                                   .tries = (uint32_t)column_i64(q, 9)},
+                                   .retry_count = (uint32_t)column_i64(q, 9)},
                        .due_s = column_i64(q, 10),
                        .filed_by = column_i64(q, 11)};
     TRY(column_text(q, 3, f.reference, sizeof f.reference));
@@ -74,9 +75,10 @@ static void bind_mutable_filing_columns(struct statement *q, const struct filing
                                         const struct hash *sum)
 {
     const struct filing_delivery_state *c = &f->context;
-    DB_BIND(q, c->state, c->version, c->fence_s, c->sent_s, c->tries, f->due_s, f->filed_by,
-            BLOB(BYTES_OF(f->approved.b)), BLOB(BYTES_OF(f->line.b)), BLOB(buf_bytes(&f->sealed)),
-            buf_bytes(&f->status), buf_bytes(&f->receipt), BLOB(BYTES_OF(sum->b)), f->batch);
+    DB_BIND(q, c->state, c->version, c->in_flight_until_s, c->sent_s, c->retry_count, f->due_s,
+            f->filed_by, BLOB(BYTES_OF(f->approved.b)), BLOB(BYTES_OF(f->line.b)),
+            BLOB(buf_bytes(&f->sealed)), buf_bytes(&f->status), buf_bytes(&f->receipt),
+            BLOB(BYTES_OF(sum->b)), f->batch);
 }
 
 enum gz_err filing_add(struct db *db, struct filing *f)
@@ -94,7 +96,7 @@ enum gz_err filing_add(struct db *db, struct filing *f)
     return statement_insert(&q, &f->id);
 }
 
-enum gz_err filing_set(struct db *db, const struct filing *f)
+enum gz_err filing_update(struct db *db, const struct filing *f)
 {
     static const char sql[] =
         "UPDATE filing SET state = ?, version = ?, fence_s = ?, sent_s = ?, tries = ?, due_s = ?,"
@@ -161,9 +163,11 @@ enum gz_err filing_list_in_state(struct db *db, enum filing_state s, filing_visi
     return visit_filings(db, in_state, s, visit, ctx);
 }
 
-/* Excludes filings that robots submit on websites: the court's API would report them as absent, and
- * they could then be filed twice. A follow-up filing waits while its suit is being sent again
- * (states 1 to 3: ready, sent, unknown). */
+/* SQL for the filings that are due to be sent or polled through the court's API. Two kinds are
+ * excluded:
+ * - filings that robots submit on websites, because the API would report them as absent and they
+ * could be filed twice;
+ * - follow-up filings whose suit is being sent again (states 1 to 3: ready, sent, unknown). */
 #define DUE                                                                                        \
     " FROM filing f WHERE due_s > 0 AND NOT EXISTS"                                                \
     " (SELECT 1 FROM site_filing s WHERE s.filing_id = f.id) AND NOT EXISTS"                       \

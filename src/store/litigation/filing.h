@@ -1,6 +1,6 @@
-/* The bank's filings with courts, such as a suit, its supplements and its withdrawal. Each holds
- * the state machine's context (litigation/filing_state_machine.h), the court's answers, and the
- * exact JSON line that is sent, encrypted with the loan's key. */
+/* The bank's filings with courts, such as a suit, its supplements and its withdrawal. Each row
+ * holds the progress of sending the filing (litigation/filing_state_machine.h), the court's
+ * answers, and the exact JSON that is sent, encrypted with the loan's key. */
 #pragma once
 #include <string.h>
 
@@ -14,17 +14,19 @@ enum { FILING_REFERENCE_MAX = 64, FILING_KIND_MAX = 64, FILING_BATCH_MAX = 64 };
 struct filing {
     int64_t id, matter_id, suit_id;
     char    reference[FILING_REFERENCE_MAX + 1];
-    char    kind[FILING_KIND_MAX + 1];   /* Such as "first_instance". */
-    char    batch[FILING_BATCH_MAX + 1]; /* The name of its filing batch, or "". */
+    char    kind[FILING_KIND_MAX + 1]; /* The kind of filing, such as "first_instance". */
+    /* The name of the batch of suits with which it was filed, or "". */
+    char    batch[FILING_BATCH_MAX + 1];
     struct filing_delivery_state context;
-    /* When the filing is processed next, in Unix seconds. 0: never. */
+    /* When the filing is next sent to the court or polled there, in Unix seconds. 0: never. */
     int64_t                      due_s;
     int64_t                      filed_by; /* The ID of the account that submitted the filing. */
     /* The SM3 hash of the approved suit or motion that is being filed. */
     struct hash                  approved;
-    /* The SM3 hash of the JSON line sent to the court, without its line feed. */
+    /* The SM3 hash of the filing's one-line JSON as sent to the court, without the line feed. */
     struct hash                  line;
-    struct buf                   sealed; /* The JSON line that is sent to the court, encrypted. */
+    /* The filing as sent to the court: one line of JSON, encrypted. */
+    struct buf                   sealed;
     struct buf                   status; /* The court's newest status, as received. May be empty. */
     /* The receipt from the court's first answer. It never changes. */
     struct buf                   receipt;
@@ -33,7 +35,8 @@ void               filing_fini(struct filing *f); /* Use with DEFER. */
 /* Returns whether no court has ever received the filing and no earlier attempt can still arrive. */
 static inline bool filing_is_unsent(const struct filing *f)
 {
-    return f->context.state != FILING_FILED && f->context.fence_s == 0 && f->receipt.n == 0;
+    return f->context.state != FILING_FILED && f->context.in_flight_until_s == 0 &&
+           f->receipt.n == 0;
 }
 /* The kinds of filing that the bank's code distinguishes. All but the first two are requests about
  * an existing suit. */
@@ -54,14 +57,15 @@ static inline bool filing_is_suit_or_supplement(const struct filing *f)
 /* Adds the filing and sets f->id. GZ_CONFLICT: the reference is taken. Requires a transaction. */
 enum gz_err filing_add(struct db *db, struct filing *f);
 /* Updates every field except id, matter_id, suit_id, reference and kind. Requires a transaction. */
-enum gz_err filing_set(struct db *db, const struct filing *f);
+enum gz_err filing_update(struct db *db, const struct filing *f);
 /* Reads the filing with this reference. GZ_MISSING: there is none. */
 enum gz_err filing_get(struct db *db, struct bytes reference, struct filing *out);
 /* Reads the filing with this ID. GZ_MISSING: there is none. */
 enum gz_err filing_get_by_id(struct db *db, int64_t id, struct filing *out);
 
 typedef enum gz_err (*filing_visitor)(void *ctx, const struct filing *f);
-/* Visits a suit's filings, oldest first. Use loaded_suit.h instead of calling this directly. */
+/* Visits a suit's filings, oldest first. Use lazy_loaded_suit.h instead of calling this directly.
+ */
 enum gz_err filing_list_of_suit(struct db *db, int64_t suit_id, filing_visitor visit, void *ctx);
 /* Visits the filings in this state, oldest first. */
 enum gz_err filing_list_in_state(struct db *db, enum filing_state s, filing_visitor visit,

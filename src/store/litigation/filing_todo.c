@@ -1,6 +1,6 @@
 #include "store/litigation/filing_todo.h"
 
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 
 enum gz_err filing_todo_put(struct db *db, const struct filing_todo *t)
 {
@@ -8,7 +8,7 @@ enum gz_err filing_todo_put(struct db *db, const struct filing_todo *t)
         "INSERT INTO filing_task (filing_id, code, told_ms, detail) VALUES (?, ?, ?, ?)"
         " ON CONFLICT (filing_id, code) DO UPDATE SET told_ms = excluded.told_ms,"
         " detail = excluded.detail";
-    return DB_RUN(db, sql, t->filing_id, t->task, t->told_ms, t->detail);
+    return DB_RUN(db, sql, t->filing_id, t->task, t->raised_ms, t->detail);
 }
 
 enum gz_err filing_todo_mark_done(struct db *db, int64_t filing_id, enum filing_staff_task task)
@@ -17,22 +17,23 @@ enum gz_err filing_todo_mark_done(struct db *db, int64_t filing_id, enum filing_
                          task);
 }
 
-struct passing {
+struct auto_closing_task_list {
     size_t                 n;
     enum filing_staff_task list[FILING_TASK_LAST];
 };
 
-static enum gz_err collect_transient_task(void *ctx, const struct filing_todo *t)
+static enum gz_err collect_auto_closing_task(void *ctx, const struct filing_todo *t)
 {
-    struct passing *p = ctx;
-    if (filing_task_closes_itself(t->task) && p->n < COUNT_OF(p->list)) p->list[p->n++] = t->task;
+    struct auto_closing_task_list *p = ctx;
+    if (filing_task_closes_automatically(t->task) && p->n < COUNT_OF(p->list))
+        p->list[p->n++] = t->task;
     return GZ_OK;
 }
 
-enum gz_err filing_todo_clear_transient(struct db *db, int64_t filing_id)
+enum gz_err filing_todo_remove_auto_closing_tasks(struct db *db, int64_t filing_id)
 {
-    struct passing p = {0};
-    TRY(filing_todo_list(db, filing_id, collect_transient_task, &p));
+    struct auto_closing_task_list p = {0};
+    TRY(filing_todo_list(db, filing_id, collect_auto_closing_task, &p));
     for (size_t i = 0; i < p.n; i++) TRY(filing_todo_mark_done(db, filing_id, p.list[i]));
     return GZ_OK;
 }
@@ -46,14 +47,14 @@ enum gz_err filing_todo_list(struct db *db, int64_t filing_id, filing_todo_visit
     while ((e = statement_row(&q)) == GZ_OK) {
         const struct filing_todo t = {.filing_id = filing_id,
                                       .task = (enum filing_staff_task)column_i64(&q, 0),
-                                      .told_ms = column_i64(&q, 1),
+                                      .raised_ms = column_i64(&q, 1),
                                       .detail = column_bytes(&q, 2)};
         TRY(visit(ctx, &t));
     }
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-enum gz_err filing_todo_exists(struct db *db, enum filing_staff_task task, bool *out)
+enum gz_err any_filing_has_todo_task(struct db *db, enum filing_staff_task task, bool *out)
 {
     return DB_VALUE(out, db, "SELECT EXISTS (SELECT 1 FROM filing_task WHERE code = ?)", task);
 }

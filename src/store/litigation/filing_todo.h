@@ -1,5 +1,5 @@
-/* The tasks for which a filing needs a person. There is one row per filing and task code, however
- * often the task is raised. */
+/* Stores the to-do tasks that staff must do for a filing. There is one row per filing and kind of
+ * task, however often the task is raised. */
 #pragma once
 #include "base/buf.h"
 #include "litigation/filing_state_machine.h"
@@ -8,19 +8,20 @@
 struct filing_todo {
     int64_t                filing_id;
     enum filing_staff_task task;
-    int64_t                told_ms; /* When the task was last raised. */
-    struct bytes           detail;  /* JSON, such as a list of validation errors. May be empty. */
+    int64_t                raised_ms; /* When the task was last raised. */
+    struct bytes           detail;    /* JSON, such as a list of validation errors. May be empty. */
 };
 /* Stores a task that a person must do for a filing. This function and the next two require a
  * transaction. */
 enum gz_err filing_todo_put(struct db *db, const struct filing_todo *t);
 /* Removes a filing's finished task. GZ_MISSING: there is no such task. */
 enum gz_err filing_todo_mark_done(struct db *db, int64_t filing_id, enum filing_staff_task task);
-/* Removes the tasks that end when the filing advances (filing_task_closes_itself). */
-enum gz_err filing_todo_clear_transient(struct db *db, int64_t filing_id);
+/* Removes the filing's to-do tasks that end by themselves when the filing advances
+ * (filing_task_closes_automatically). */
+enum gz_err filing_todo_remove_auto_closing_tasks(struct db *db, int64_t filing_id);
 
 /* Reports whether any filing has this task. */
-enum gz_err filing_todo_exists(struct db *db, enum filing_staff_task task, bool *out);
+enum gz_err any_filing_has_todo_task(struct db *db, enum filing_staff_task task, bool *out);
 typedef enum gz_err (*filing_todo_visitor)(void *ctx, const struct filing_todo *t);
 enum gz_err filing_todo_list(struct db *db, int64_t filing_id, filing_todo_visitor visit,
                              void *ctx);

@@ -6,7 +6,8 @@
 #include "store/db/db.h"
 #include "store/litigation/filing.h"
 
-/* X(number, constant, name, display label). The numbers are stored, so never change them. */
+/* The states of a filing that the bank discovered at a court: X(number, constant, name, display
+ * label). The numbers are stored, so never change them. */
 #define FOUND_STATES(X)                                                                            \
     X(1, UNREAD, "unread", "正在从法院取回")                                                       \
     X(2, HOMELESS, "no_loan", "本行未查到所诉贷款：请指明贷款，由本行接管")                        \
@@ -17,42 +18,50 @@
     X(6, CLASHING, "number_taken", "本行已将该编号用于另一笔贷款：请与法院核对")                   \
     X(7, WITHHELD, "withheld", "法院始终未提供其材料：请与法院联系，提供后自动接管")
 
-enum found_state {
+enum unknown_court_filing_state {
 #define FOUND_STATE_ENUM(number, constant, name, label) FOUND_##constant = number,
     FOUND_STATES(FOUND_STATE_ENUM)
 #undef FOUND_STATE_ENUM
 };
-const char      *found_state_name(enum found_state s);
-const char      *found_state_label(enum found_state s);
+const char                     *unknown_court_filing_state_name(enum unknown_court_filing_state s);
+const char                     *unknown_court_filing_state_label(enum unknown_court_filing_state s);
 /* Returns the state with this name, or 0 for an unknown name. */
-enum found_state found_state_from_name(struct bytes name);
-/* Returns whether a filing in this state still waits for a person. */
-bool             found_state_needs_staff(enum found_state s);
+enum unknown_court_filing_state unknown_court_filing_state_from_name(struct bytes name);
+/* Returns whether a filing that the bank discovered at a court still needs action by staff in this
+ * state. */
+bool                            unknown_court_filing_needs_staff(enum unknown_court_filing_state s);
 
-struct found_filing {
-    char             reference[FILING_REFERENCE_MAX + 1];
-    enum found_state state;
-    int64_t          found_ms;
-    int64_t          due_ms;    /* When to check the filing next. */
-    int64_t          matter_id; /* The loan that staff assigned to the filing, or 0. */
-    struct buf       status;    /* The court's newest status, as JSON. */
+struct unknown_court_filing {
+    char                            reference[FILING_REFERENCE_MAX + 1];
+    enum unknown_court_filing_state state;
+    int64_t                         found_ms;
+    int64_t    next_check_ms; /* When to check the filing at the court again. */
+    int64_t    matter_id;     /* The loan that staff assigned to the filing, or 0. */
+    struct buf status_json;   /* The court's newest status, as JSON. */
 };
-void found_filing_fini(struct found_filing *f); /* Use with DEFER. */
+void unknown_court_filing_fini(struct unknown_court_filing *f); /* Use with DEFER. */
 
-/* Adds the filing, or updates its state, due_ms, matter_id and status. Requires a transaction. */
-enum gz_err found_filing_put(struct db *db, const struct found_filing *f);
-/* Reads a filing that was discovered at a court by its reference. GZ_MISSING: there is none. */
-enum gz_err found_filing_get(struct db *db, struct bytes reference, struct found_filing *out);
-/* Returns the unresolved filing that has been due longest, so that one which the court withholds
- * does not block the others. GZ_MISSING: none is due. */
-enum gz_err found_filing_next_due(struct db *db, int64_t now_ms, struct found_filing *out);
-/* Makes all filings due at once. Requires a transaction. */
-enum gz_err found_filing_make_all_due(struct db *db);
-/* found_filing_list_open visits the filings that wait for a person, in the order in which they were
- * found. */
-typedef enum gz_err (*found_filing_visitor)(void *ctx, const struct found_filing *f);
-enum gz_err found_filing_list_open(struct db *db, found_filing_visitor visit, void *ctx);
+/* Adds the filing, or updates its state, next_check_ms, matter_id and status_json. Requires a
+ * transaction. */
+enum gz_err unknown_court_filing_put(struct db *db, const struct unknown_court_filing *f);
+/* Reads a filing that a court has but the bank did not know of, by its reference. GZ_MISSING: there
+ * is none. */
+enum gz_err unknown_court_filing_get(struct db *db, struct bytes reference,
+                                     struct unknown_court_filing *out);
+/* Of the filings discovered at a court and not yet resolved, returns the one whose recheck is most
+ * overdue. One that keeps failing thus cannot block the others. GZ_MISSING: no check is due. */
+enum gz_err unknown_court_filing_next_to_check(struct db *db, int64_t now_ms,
+                                               struct unknown_court_filing *out);
+/* Schedules an immediate recheck of every filing that the bank has discovered at a court. Requires
+ * a transaction. */
+enum gz_err unknown_court_filings_make_checks_due(struct db *db);
+/* Receives each filing that the bank discovered at a court and that needs action by staff, in the
+ * order of discovery. */
+typedef enum gz_err (*found_filing_visitor)(void *ctx, const struct unknown_court_filing *f);
+enum gz_err unknown_court_filings_list_for_staff(struct db *db, found_filing_visitor visit,
+                                                 void *ctx);
 enum gz_err found_filing_count(struct db *db, uint64_t *open, uint64_t *foreign, uint64_t *taken);
-/* Counts the filings that were discovered at a court without the bank knowing of them. *settled
+/* Counts the filings that were discovered at a court without the bank knowing of them. *resolved
  * counts those that the bank has taken over or a person has checked. */
-enum gz_err found_filing_count_resolved(struct db *db, uint64_t *all, uint64_t *settled);
+enum gz_err unknown_court_filings_count_resolved(struct db *db, uint64_t *total,
+                                                 uint64_t *resolved);

@@ -1,6 +1,6 @@
 #include "store/litigation/hearing_goer.h"
 
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 
 enum gz_err hearing_goer_put(struct db *db, int64_t loan_id, const char *suit,
                              const struct hearing_goer *g)
@@ -14,12 +14,13 @@ enum gz_err hearing_goer_put(struct db *db, int64_t loan_id, const char *suit,
                   date_to_days(g->chosen_for));
 }
 
-enum gz_err hearing_attendee_replace(struct db *db, int64_t loan_id, const char *suit, int64_t from,
-                                     int64_t to, struct date today)
+enum gz_err hearing_attendee_replace(struct db *db, int64_t loan_id, const char *suit_reference,
+                                     int64_t from_account, int64_t to_account, struct date today)
 {
     static const char sql[] = "UPDATE hearing_goer SET account_id = ? WHERE loan_id = ?"
                               " AND suit = ? AND account_id = ? AND chosen_for >= ?";
-    return DB_CHANGE_ONE(db, sql, to, loan_id, suit, from, date_to_days(today));
+    return DB_CHANGE_ONE(db, sql, to_account, loan_id, suit_reference, from_account,
+                         date_to_days(today));
 }
 
 enum gz_err hearing_goer_get(struct db *db, int64_t loan_id, const char *suit,

@@ -7,20 +7,22 @@
 enum { ATTENDEE_NAME_MAX = 256 };
 
 struct hearing_goer {
-    /* The attendee's account ID. 0 for a litigation agent in the suit, who may have no
-     * account. */
+    /* The account ID of whoever attends the hearing. 0 for the bank's litigation agent, such as a
+     * lawyer, who may have no account. */
     int64_t     account;
     char        person[ATTENDEE_NAME_MAX + 1]; /* The attendee's name. "" if nobody attends. */
-    struct date chosen_for; /* The hearing's date when the attendee was chosen. */
+    /* The date for which the hearing was scheduled at the time when the attendee was chosen. */
+    struct date chosen_for;
 };
-/* Sets or replaces the attendee. suit is the suit's reference, and may name a suit known only from
- * manual entries. Requires a transaction. */
+/* Sets or replaces who attends a suit's hearings. `suit` is the suit's reference. It may also name
+ * a suit that is known only from events that staff have entered by hand. Requires a transaction. */
 enum gz_err hearing_goer_put(struct db *db, int64_t loan_id, const char *suit,
                              const struct hearing_goer *g);
-/* Lets `to` attend in place of `from`, even if that account is disabled, unless the hearing was
- * before `today`. GZ_MISSING: `from` attends no such hearing. Requires a transaction. */
-enum gz_err hearing_attendee_replace(struct db *db, int64_t loan_id, const char *suit, int64_t from,
-                                     int64_t to, struct date today);
+/* Makes to_account attend the suit's hearing instead of from_account, which may be disabled.
+ * Hearings before `today` are not changed. GZ_MISSING: from_account attends no such hearing.
+ * Requires a transaction. */
+enum gz_err hearing_attendee_replace(struct db *db, int64_t loan_id, const char *suit_reference,
+                                     int64_t from_account, int64_t to_account, struct date today);
 /* Reads who attends a suit's hearings. out->person is "" if nobody was chosen or the chosen account
  * is disabled. */
 enum gz_err hearing_goer_get(struct db *db, int64_t loan_id, const char *suit,

@@ -1,6 +1,6 @@
 #include "store/litigation/kept_status.h"
 
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 
 void kept_status_fini(struct kept_status *k)
 {

@@ -1,6 +1,6 @@
-/* The last status that a court reported before it lost the filing or part of its docket. The status
- * holds the court's signed receipt and the lost entries, and is sent back when the filing is
- * resubmitted. */
+/* Saves the last status that a court reported for a filing before the court lost the filing or part
+ * of its docket. That status holds the court's signed receipt and the lost docket entries, so the
+ * bank sends it back when it resubmits the filing. */
 #pragma once
 #include "base/buf.h"
 #include "store/db/db.h"
@@ -12,7 +12,8 @@ struct kept_status {
 };
 void kept_status_fini(struct kept_status *k); /* Use with DEFER. */
 
-/* Adds the status, or replaces the filing's earlier one. Requires a transaction. */
+/* Saves the last status that a court reported for a filing before losing its data, and replaces any
+ * status saved earlier. Requires a transaction. */
 enum gz_err kept_status_put(struct db *db, const struct kept_status *k);
 /* Reads the last status that a court reported before it lost data of this filing. GZ_MISSING: the
  * court is not known to have lost anything. */

@@ -1,8 +1,8 @@
 #include "store/litigation/loan_history_cache.h"
 
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 
-enum gz_err cached_history_put(struct db *db, const struct cached_history *life)
+enum gz_err cached_history_put(struct db *db, const struct cached_loan_history *history)
 {
     static const char sql[] =
         "INSERT INTO kept_life (place, loan_id, has_failed, sealed)"
@@ -10,19 +10,20 @@ enum gz_err cached_history_put(struct db *db, const struct cached_history *life)
         " ON CONFLICT (loan_id) DO UPDATE SET place = excluded.place,"
         " has_failed = excluded.has_failed,"
         " sealed = CASE excluded.has_failed WHEN 0 THEN excluded.sealed ELSE kept_life.sealed END";
-    return DB_RUN(db, sql, life->loan_id, life->has_failed, BLOB(life->sealed));
+    return DB_RUN(db, sql, history->loan_id, history->has_refresh_failed,
+                  BLOB(history->encrypted_history));
 }
 
-enum gz_err cached_history_list_changed(struct db *db, int64_t after, size_t max,
+enum gz_err cached_history_list_changed(struct db *db, int64_t after_change_number, size_t max,
                                         cached_history_visitor visit, void *ctx)
 {
     static const char sql[] = "SELECT loan_id, place, has_failed, sealed FROM kept_life"
                               " WHERE place > ? ORDER BY place LIMIT ?";
     enum gz_err       e;
-    DB_QUERY(q, db, sql, after, max);
+    DB_QUERY(q, db, sql, after_change_number, max);
     while ((e = statement_row(&q)) == GZ_OK)
-        TRY(visit(ctx, &(struct cached_history){column_i64(&q, 0), column_i64(&q, 1),
-                                                column_i64(&q, 2) != 0, column_bytes(&q, 3)}));
+        TRY(visit(ctx, &(struct cached_loan_history){column_i64(&q, 0), column_i64(&q, 1),
+                                                     column_i64(&q, 2) != 0, column_bytes(&q, 3)}));
     return e == GZ_MISSING ? GZ_OK : e;
 }
 

@@ -1,28 +1,31 @@
-/* The bank's motions in existing suits. A motion's content (`sealed`) and the staff's remarks on it
- * (`story`) are encrypted with the loan's key. Its filing has the same reference. */
+/* The bank's motions in existing suits. A motion's content and the staff's remarks on it are
+ * encrypted with the loan's key. A motion has the same reference number as the filing that sends it
+ * to the court. */
 #pragma once
 #include "litigation/motion_state.h"
 #include "store/litigation/filing.h"
 
-/* The printf format of the label under which a part of a motion is encrypted. The arguments are
- * "text" (the content) or "story" (the staff's remarks), then the motion's reference. */
+/* The printf format of the label that encryption binds to a motion's data as associated data. The
+ * first argument is "text" for the content or "story" for the staff's remarks. The second is the
+ * motion's reference. */
 #define MOTION_PART_ABOUT "motion %s %s"
 
 struct motion_row {
     int64_t           id, suit_id;
     char              reference[FILING_REFERENCE_MAX + 1];
     char              kind[FILING_KIND_MAX + 1];
-    enum motion_state state;   /* The motion's own state, regardless of its filing's progress. */
-    uint64_t          version; /* The version of the motion's documents, from 1. */
-    uint64_t          turn;    /* Counts changes, to detect concurrent updates. */
+    enum motion_state state;    /* The motion's own state, regardless of its filing's progress. */
+    uint64_t          version;  /* The version of the motion's documents, from 1. */
+    uint64_t          revision; /* Counts changes, to detect concurrent updates. */
     int64_t           drafted_by, drafted_ms, changed_ms;
-    struct hash       content; /* The SM3 of the content, which is what a reviewer approves. */
+    /* The SM3 hash of the motion's content. A reviewer approves this hash. */
+    struct hash       content;
     struct buf        story, sealed;
 };
 void motion_row_fini(struct motion_row *r); /* Use with DEFER. */
 
-/* Updates the motion, or adds it and sets r->id if that is 0. Increments r->turn. GZ_CONFLICT: the
- * row has changed since it was read, or the reference is taken. Requires a transaction. */
+/* Updates the motion, or adds it and sets r->id if that is 0. Increments r->revision. GZ_CONFLICT:
+ * the row has changed since it was read, or the reference is taken. Requires a transaction. */
 enum gz_err motion_row_put(struct db *db, struct motion_row *r);
 enum gz_err motion_row_get(struct db *db, struct bytes reference, struct motion_row *out);
 enum gz_err motion_row_exists(struct db *db, struct bytes reference, bool *out);
@@ -39,11 +42,11 @@ struct motion_head {
 };
 /* Appends a struct motion_head for each motion of the suit, oldest first. */
 enum gz_err motion_heads_of_suit(struct db *db, int64_t suit_id, struct buf *out);
-/* Appends a struct motion_head for each motion of any suit that waits for a person, oldest
- * first. */
+/* Appends a struct motion_head for each motion that waits for action by staff, oldest first. */
 enum gz_err motion_heads_waiting(struct db *db, struct buf *out);
 
-static inline size_t motion_heads_as_array(const struct buf *list, const struct motion_head **out)
+static inline size_t motion_summaries_as_array(const struct buf          *list,
+                                               const struct motion_head **out)
 {
     *out = (const void *)list->p;
     return list->n / sizeof **out;

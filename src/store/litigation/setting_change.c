@@ -1,6 +1,6 @@
 #include "store/litigation/setting_change.h"
 
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 
 void setting_change_fini(struct setting_change *c)
 {

@@ -3,8 +3,8 @@
 #pragma once
 #include "store/db/db.h"
 
-/* The SQL expression for the account of the officer of the suit row named `s`: whoever received the
- * suit last, or else its drafter. */
+/* An SQL expression for the account ID of the bank officer in charge of a suit: whoever last
+ * received it in a hand-over, or else its drafter. `s` is the alias of the suit table. */
 #define OFFICER_OF_SUIT(s)                                                                         \
     "coalesce((SELECT h.to_account FROM suit_handover h WHERE h.suit_id = " s ".id"                \
     " ORDER BY h.id DESC LIMIT 1), " s ".drafted_by)"
@@ -12,7 +12,7 @@
 struct suit_handover {
     int64_t      suit_id;
     /* The account IDs of the old officer, the new officer, and whoever made the hand-over. */
-    int64_t      from, to, by;
+    int64_t      from_account, to_account, by_account;
     int64_t      at_ms;
     struct bytes reason;
     /* The names of the old officer, the new officer, and whoever made the hand-over. They are set
@@ -24,12 +24,12 @@ enum gz_err suit_handover_add(struct db *db, const struct suit_handover *h);
 
 typedef enum gz_err (*suit_handover_visitor)(void *ctx, const struct suit_handover *h);
 /* Visits one suit's hand-overs, oldest first. */
-enum gz_err suit_handovers_of(struct db *db, int64_t suit_id, suit_handover_visitor visit,
-                              void *ctx);
+enum gz_err suit_handovers_list_of_suit(struct db *db, int64_t suit_id, suit_handover_visitor visit,
+                                        void *ctx);
 /* Visits all hand-overs by suit ID, and those of one suit oldest first. */
-enum gz_err suit_handovers_each(struct db *db, suit_handover_visitor visit, void *ctx);
+enum gz_err suit_handovers_visit_all(struct db *db, suit_handover_visitor visit, void *ctx);
 
-/* Reads the account ID of a suit's present officer, by the suit's reference or (next function) its
- * ID. GZ_MISSING: there is no such suit. */
-enum gz_err suit_officer_find(struct db *db, const char *reference, int64_t *account);
+/* Reads the account ID of the present officer of the suit with this reference. suit_officer_get
+ * takes the suit's ID instead. GZ_MISSING: there is no such suit. */
+enum gz_err suit_officer_get_by_reference(struct db *db, const char *reference, int64_t *account);
 enum gz_err suit_officer_get(struct db *db, int64_t suit_id, int64_t *account);

@@ -1,6 +1,6 @@
 #include "store/litigation/website_filing.h"
 
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 
 #define COLUMNS                                                                                    \
     "s.filing_id, s.system, s.receipt, s.login, s.task_id, s.task_state, s.look_ms FROM"           \
@@ -12,21 +12,21 @@ static enum gz_err read_website_filing_row(struct statement *q, struct website_f
     struct website_filing_row s = {.filing_id = column_i64(q, 0),
                                    .task_id = column_i64(q, 4),
                                    .task_state = column_i64(q, 5),
-                                   .look_ms = column_i64(q, 6)};
-    TRY(column_text(q, 1, s.system, sizeof s.system));
-    TRY(column_text(q, 2, s.receipt, sizeof s.receipt));
+                                   .next_poll_ms = column_i64(q, 6)};
+    TRY(column_text(q, 1, s.website, sizeof s.website));
+    TRY(column_text(q, 2, s.receipt_number, sizeof s.receipt_number));
     TRY(column_text(q, 3, s.login, sizeof s.login));
     *out = s;
     return GZ_OK;
 }
 
-/* Checks for a conflict before writing. The caller continues after GZ_CONFLICT, but PostgreSQL
- * would abort the transaction. */
+/* Checks that no other filing has this receipt number. A violated unique constraint would make
+ * PostgreSQL abort the transaction, which the caller needs to continue after GZ_CONFLICT. */
 static enum gz_err check_receipt_number_unused(struct db *db, const struct website_filing_row *s)
 {
     static const char sql[] = "SELECT 1 FROM site_filing WHERE system = ? AND receipt = ?"
                               " AND receipt <> '' AND filing_id <> ?";
-    DB_QUERY(q, db, sql, s->system, s->receipt, s->filing_id);
+    DB_QUERY(q, db, sql, s->website, s->receipt_number, s->filing_id);
     const enum gz_err e = statement_row(&q);
     if (e == GZ_OK) return GZ_CONFLICT;
     return e == GZ_MISSING ? GZ_OK : e;
@@ -40,8 +40,8 @@ enum gz_err website_filing_put(struct db *db, const struct website_filing_row *s
         " receipt = excluded.receipt, login = excluded.login, task_id = excluded.task_id,"
         " task_state = excluded.task_state, look_ms = excluded.look_ms";
     TRY(check_receipt_number_unused(db, s));
-    return DB_RUN(db, sql, s->filing_id, s->system, s->receipt, s->login, s->task_id, s->task_state,
-                  s->look_ms);
+    return DB_RUN(db, sql, s->filing_id, s->website, s->receipt_number, s->login, s->task_id,
+                  s->task_state, s->next_poll_ms);
 }
 
 enum gz_err website_filing_get(struct db *db, int64_t filing_id, struct website_filing_row *out)
@@ -57,7 +57,7 @@ enum gz_err website_filing_of_robot_task(struct db *db, int64_t task_id,
     return read_website_filing_row(&q, out);
 }
 
-enum gz_err website_filing_next_task_change(struct db *db, struct website_filing_row *out)
+enum gz_err website_filing_next_with_changed_task(struct db *db, struct website_filing_row *out)
 {
     static const char sql[] = "SELECT " COLUMNS " JOIN robot_task t ON t.id = s.task_id"
                               " WHERE t.state <> s.task_state ORDER BY s.filing_id LIMIT 1";
@@ -75,8 +75,9 @@ enum gz_err website_filing_next_to_poll(struct db *db, int64_t now_ms,
     return read_website_filing_row(&q, out);
 }
 
-enum gz_err website_filing_list_receipts(struct db *db, const struct website_filing_query *asker,
-                                         website_receipt_visitor visit, void *ctx)
+enum gz_err website_filing_list_other_receipts(struct db                                *db,
+                                               const struct other_website_filings_query *query,
+                                               website_receipt_visitor visit, void *ctx)
 {
     /* In the query, robot task state 3 means done. */
     static const char sql[] =
@@ -85,16 +86,16 @@ enum gz_err website_filing_list_receipts(struct db *db, const struct website_fil
         " ORDER BY s.receipt <> '', s.filing_id DESC LIMIT ?";
     struct website_filing_row s;
     enum gz_err               e;
-    DB_QUERY(q, db, sql, asker->system, asker->task_id, SITE_RECEIPTS_MAX);
+    DB_QUERY(q, db, sql, query->website, query->task_id, SITE_RECEIPTS_MAX);
     while ((e = read_website_filing_row(&q, &s)) == GZ_OK) {
-        if (s.receipt[0] == 0) return GZ_BUSY;
-        TRY(visit(ctx, s.receipt));
+        if (s.receipt_number[0] == 0) return GZ_BUSY;
+        TRY(visit(ctx, s.receipt_number));
     }
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-enum gz_err website_filing_list_duplicates(struct db *db, struct bytes system,
-                                           website_receipt_visitor visit, void *ctx)
+enum gz_err website_filing_list_duplicate_receipts(struct db *db, struct bytes website,
+                                                   website_receipt_visitor visit, void *ctx)
 {
     static const char sql[] =
         "SELECT o.value FROM site_filing s JOIN filing f ON f.id = s.filing_id,"
@@ -102,7 +103,7 @@ enum gz_err website_filing_list_duplicates(struct db *db, struct bytes system,
         " '$.site.others') o WHERE s.system = ? AND s.receipt <> '' ORDER BY f.id DESC LIMIT ?";
     char        receipt[SITE_NAME_MAX + 1];
     enum gz_err e;
-    DB_QUERY(q, db, sql, system, SITE_RECEIPTS_MAX);
+    DB_QUERY(q, db, sql, website, SITE_RECEIPTS_MAX);
     while ((e = statement_row(&q)) == GZ_OK) {
         TRY(column_text(&q, 0, receipt, sizeof receipt));
         TRY(visit(ctx, receipt));
@@ -110,8 +111,9 @@ enum gz_err website_filing_list_duplicates(struct db *db, struct bytes system,
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-enum gz_err website_filing_list_open_tasks(struct db *db, const struct website_filing_query *asker,
-                                           website_filing_task_visitor visit, void *ctx)
+enum gz_err website_filing_list_tasks_without_receipt(
+    struct db *db, const struct other_website_filings_query *query,
+    website_filing_task_visitor visit, void *ctx)
 {
     /* In the query, robot task state 3 means done, and 7 means replaced by another task. */
     static const char sql[] =
@@ -119,7 +121,7 @@ enum gz_err website_filing_list_open_tasks(struct db *db, const struct website_f
         " AND s.receipt = '' AND t.id <> ?2 AND t.begun_ms > 0 AND t.state NOT IN (3, 7)"
         " AND (?3 = '' OR t.login = ?3) ORDER BY t.id";
     enum gz_err e;
-    DB_QUERY(q, db, sql, asker->system, asker->task_id, asker->login);
+    DB_QUERY(q, db, sql, query->website, query->task_id, query->login);
     while ((e = statement_row(&q)) == GZ_OK) TRY(visit(ctx, column_i64(&q, 0)));
     return e == GZ_MISSING ? GZ_OK : e;
 }

@@ -1,7 +1,7 @@
 store_sources += files(
-  'change_count.c',
-  'pg_cluster.c',
-  'journal_position.c',
+  'table_change_counter.c',
+  'pg_cluster_status.c',
+  'backup_journal_position.c',
   'public_statistics.c',
   'metric_queries.c',
   'work_item_deadline.c',

@@ -3,7 +3,7 @@
 #include <stdio.h>
 
 #include "litigation/filing_state_machine.h"
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 
 #define PUBLISHED_SIZE "(SELECT coalesce(max(size), 0) FROM publication)"
 
@@ -12,10 +12,9 @@ enum gz_err metrics_published_log_size(struct db *db, uint64_t *out)
     return DB_VALUE(out, db, "SELECT " PUBLISHED_SIZE);
 }
 
-enum gz_err metrics_visit_published_ranges(struct db *db, uint64_t from,
-                                           void (*visit)(void                                *ctx,
-                                                         const struct published_record_range *run),
-                                           void *ctx)
+enum gz_err metrics_visit_cosigned_record_ranges(
+    struct db *db, uint64_t                                                  from_log_index,
+    void (*visit)(void *ctx, const struct cosigned_record_range *run), void *ctx)
 {
     static const char sql[] =
         "SELECT p.log_index + p.count, p.count, (SELECT u.published_ms FROM publication u"
@@ -23,17 +22,17 @@ enum gz_err metrics_visit_published_ranges(struct db *db, uint64_t from,
         " FROM place p JOIN record r ON r.id = p.record_id WHERE p.log_index >= ?"
         " AND p.log_index + p.count <= " PUBLISHED_SIZE " ORDER BY p.log_index";
     enum gz_err e;
-    DB_QUERY(q, db, sql, from);
+    DB_QUERY(q, db, sql, from_log_index);
     while ((e = statement_row(&q)) == GZ_OK)
-        visit(ctx, &(struct published_record_range){column_u64(&q, 0), column_u64(&q, 1),
-                                                    column_i64(&q, 2)});
+        visit(ctx, &(struct cosigned_record_range){column_u64(&q, 0), column_u64(&q, 1),
+                                                   column_i64(&q, 2)});
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-/* Returns when the oldest record that is not cosigned yet was received. That record is the first of
- * the outbox or of the first such run of records in the log. Checkpoints end at submission
- * boundaries, so no run is partly cosigned. */
-enum gz_err metrics_oldest_unpublished_time(struct db *db, int64_t *received_ms)
+/* Returns when the oldest record without cosignatures was received. Only two records need checking:
+ * the first that waits to be submitted, and the first in the log after the cosigned part. A
+ * submitted batch is never partly cosigned. */
+enum gz_err metrics_oldest_unpublished_record_time(struct db *db, int64_t *received_ms)
 {
     static const char sql[] = "SELECT coalesce(min(received_ms), 0) FROM record WHERE id IN ("
                               "(SELECT min(record_id) FROM outbox), (SELECT record_id FROM place"
@@ -64,22 +63,23 @@ enum gz_err last_daily_report_date(struct db *db, struct date until, struct date
     return date_decode(bytes_slice(number, strlen(WORK_DAY_NUMBER), number.n), out);
 }
 
-/* Builds the identifier of a drill's report. The end time is padded to twelve digits, so that the
- * identifiers of one drill sort by time. */
-void drill_report_event_number(const char *name, enum drill_report_outcome outcome, int64_t ended_s,
-                               char out[WORK_DRILL_NUMBER_SIZE])
+/* Builds the identifier of an emergency drill's report. The end time is padded to twelve digits, so
+ * that the identifiers of one drill sort by time. */
+void format_emergency_drill_report_id(const char *drill_name, enum emergency_drill_outcome outcome,
+                                      int64_t ended_s, char out[WORK_DRILL_NUMBER_SIZE])
 {
     (void)snprintf(out, WORK_DRILL_NUMBER_SIZE, "drill:%s:%.32s:%012lld",
-                   outcome == WORK_PASSED ? "passed" : "failed", name, (long long)ended_s);
+                   outcome == DRILL_PASSED ? "passed" : "failed", drill_name, (long long)ended_s);
 }
 
-enum gz_err last_passed_drill_time(struct db *db, const char *name, int64_t *ended_s)
+enum gz_err last_passed_emergency_drill_time(struct db *db, const char *drill_name,
+                                             int64_t *ended_s)
 {
     static const char sql[] =
         "SELECT coalesce(max(CAST(substr(number, length(number) - 11) AS BIGINT)), 0) FROM record"
         " WHERE source = 'guzheng' AND number BETWEEN ? AND ? AND kind = 'operation.report'";
     char first[WORK_DRILL_NUMBER_SIZE], last[WORK_DRILL_NUMBER_SIZE];
-    drill_report_event_number(name, WORK_PASSED, 0, first);
-    drill_report_event_number(name, WORK_PASSED, INT64_C(999999999999), last);
+    format_emergency_drill_report_id(drill_name, DRILL_PASSED, 0, first);
+    format_emergency_drill_report_id(drill_name, DRILL_PASSED, INT64_C(999999999999), last);
     return DB_VALUE(ended_s, db, sql, first, last);
 }

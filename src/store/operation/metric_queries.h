@@ -3,21 +3,21 @@
 #include "base/date.h"
 #include "store/db/db.h"
 
-/* A run of records that entered the log together and are cosigned by a quorum. The oldest record's
- * times apply to all, so one row covers up to thousands. */
-struct published_record_range {
-    uint64_t beyond, records; /* beyond is the log index after the run's last record. */
-    int64_t  lag_ms;          /* The time from receipt to publication. */
+/* A range of records that entered the log together and are cosigned by a quorum. It can hold
+ * thousands of records, and the delay of the oldest is used for all of them. */
+struct cosigned_record_range {
+    uint64_t end_index, records; /* end_index is the log index after the range's last record. */
+    /* The time from when the bank received the records until they were cosigned. */
+    int64_t  lag_ms;
 };
 enum gz_err metrics_published_log_size(struct db *db, uint64_t *out);
-/* Visits, in order, the cosigned runs of consecutive records that begin at log index `from` or
- * later. */
-enum gz_err metrics_visit_published_ranges(struct db *db, uint64_t from,
-                                           void (*visit)(void                                *ctx,
-                                                         const struct published_record_range *run),
-                                           void *ctx);
+/* Visits, in order, the ranges of consecutive records that the witnesses have cosigned and that
+ * begin at from_log_index or later. */
+enum gz_err metrics_visit_cosigned_record_ranges(
+    struct db *db, uint64_t                                                  from_log_index,
+    void (*visit)(void *ctx, const struct cosigned_record_range *run), void *ctx);
 /* Returns when the oldest unpublished record was received, or 0 if there is none. */
-enum gz_err metrics_oldest_unpublished_time(struct db *db, int64_t *received_ms);
+enum gz_err metrics_oldest_unpublished_record_time(struct db *db, int64_t *received_ms);
 
 struct account_and_suit_counts {
     uint64_t accounts; /* Enabled accounts of staff and customers. */
@@ -26,15 +26,17 @@ struct account_and_suit_counts {
 enum gz_err metrics_count_accounts_and_suits(struct db *db, int64_t suits_since_s,
                                              struct account_and_suit_counts *out);
 
-#define WORK_DAY_NUMBER "day-" /* A daily report's event number is this plus the date. */
+/* The identifier of a daily report's record is this prefix followed by the date. */
+#define WORK_DAY_NUMBER "day-"
 /* Returns the latest date, up to `until`, that has a daily report. GZ_MISSING: there is none. */
 enum gz_err last_daily_report_date(struct db *db, struct date until, struct date *out);
 
-/* drill_report_event_number builds the event number of a drill's report from its name (at most 32
- * bytes), outcome and end time. */
+/* The buffer size for the identifier of an emergency drill's report, which consists of the drill's
+ * outcome, name (at most 32 bytes) and end time. */
 enum { WORK_DRILL_NUMBER_SIZE = 64 };
-enum drill_report_outcome { WORK_PASSED, WORK_FAILED };
-void drill_report_event_number(const char *name, enum drill_report_outcome outcome, int64_t ended_s,
-                               char out[WORK_DRILL_NUMBER_SIZE]);
-/* Returns when the last passed drill with this name ended, or 0 if none has passed. */
-enum gz_err last_passed_drill_time(struct db *db, const char *name, int64_t *ended_s);
+enum emergency_drill_outcome { DRILL_PASSED, DRILL_FAILED };
+void format_emergency_drill_report_id(const char *drill_name, enum emergency_drill_outcome outcome,
+                                      int64_t ended_s, char out[WORK_DRILL_NUMBER_SIZE]);
+/* Returns when the emergency drill with this name was last passed, or 0 if never. */
+enum gz_err last_passed_emergency_drill_time(struct db *db, const char *drill_name,
+                                             int64_t *ended_s);

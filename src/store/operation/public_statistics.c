@@ -1,7 +1,7 @@
 #include "store/operation/public_statistics.h"
 
 #include "litigation/filing_state_machine.h"
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 
 enum gz_err stats_count_cosigned_records(struct db *db, struct time from, struct time to,
                                          struct cosigned_record_counts *out)
@@ -40,7 +40,7 @@ enum gz_err stats_last_filing_time(struct db *db, struct time *out)
     return GZ_OK;
 }
 
-enum gz_err stats_last_record_time(struct db *db, struct time *out)
+enum gz_err stats_last_record_received_time(struct db *db, struct time *out)
 {
     DB_FIRST_ROW(q, db, "SELECT coalesce(max(received_ms), 0) FROM record");
     *out = (struct time){column_i64(&q, 0) / 1000, 0};
@@ -56,9 +56,10 @@ enum gz_err stats_last_consent_time(struct db *db, struct time *out)
     return GZ_OK;
 }
 
-enum gz_err stats_newest_report_record(struct db *db, const char *prefix, int64_t *record_id)
+enum gz_err stats_find_newest_report_record(struct db *db, const char *report_id_prefix,
+                                            int64_t *record_id)
 {
     static const char sql[] = "SELECT id FROM record WHERE source = 'guzheng' AND number >= ?1"
                               " AND number < ?1 || '~' ORDER BY +id DESC LIMIT 1";
-    return DB_VALUE(record_id, db, sql, prefix);
+    return DB_VALUE(record_id, db, sql, report_id_prefix);
 }

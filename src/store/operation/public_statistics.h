@@ -1,4 +1,5 @@
-/* Queries on the bank's database for the public page and the inspectors' page. */
+/* Database queries for the statistics on the bank's public status page and on its page for
+ * inspectors. */
 #pragma once
 #include "base/time.h"
 #include "store/db/db.h"
@@ -11,14 +12,15 @@ struct cosigned_record_counts {
  * one. */
 enum gz_err stats_count_cosigned_records(struct db *db, struct time from, struct time to,
                                          struct cosigned_record_counts *out);
-/* Returns when the courts last cosigned a record, or 0 for never. The next function does the same
- * for when a suit was last filed. */
+/* Returns when the courts last cosigned a record, or 0 for never. stats_last_filing_time returns
+ * when a suit was last filed. */
 enum gz_err stats_last_cosigning_time(struct db *db, struct time *out);
 enum gz_err stats_last_filing_time(struct db *db, struct time *out);
-/* Returns when the last record was received, or 0 for never. The next function does the same for
- * consents. */
-enum gz_err stats_last_record_time(struct db *db, struct time *out);
+/* Returns when the last record was received, or 0 for never. stats_last_consent_time does the same
+ * for consents. */
+enum gz_err stats_last_record_received_time(struct db *db, struct time *out);
 enum gz_err stats_last_consent_time(struct db *db, struct time *out);
-/* Returns the newest record that the program itself created with this event number prefix.
- * GZ_MISSING: there is none. */
-enum gz_err stats_newest_report_record(struct db *db, const char *prefix, int64_t *record_id);
+/* Returns the ID of the newest report record that the program itself created and whose identifier
+ * begins with report_id_prefix. GZ_MISSING: there is none. */
+enum gz_err stats_find_newest_report_record(struct db *db, const char *report_id_prefix,
+                                            int64_t *record_id);

@@ -1,6 +1,6 @@
 #include "store/people/api_caller.h"
 
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 
 bool caller_owns_source(const struct api_caller_permissions *a, struct bytes source)
 {
@@ -11,31 +11,34 @@ bool caller_owns_source(const struct api_caller_permissions *a, struct bytes sou
 }
 
 /* Each key takes three lines: the public key (vkey), and its first and last valid dates. */
-static enum gz_err encode_caller_keys(const struct api_caller_settings *t, struct buf *out)
+static enum gz_err encode_caller_keys(const struct api_caller_settings *settings, struct buf *out)
 {
     char first[DATE_TEXT_SIZE], last[DATE_TEXT_SIZE];
     TRY(buf_reserve(out, 0));
-    for (const struct http_key *k = t->keys; k < t->keys + t->keys_n; k++) {
+    for (const struct http_signing_key *k = settings->keys; k < settings->keys + settings->keys_n;
+         k++) {
         TRY(key_encode(&k->key, out));
-        TRY(buf_addf(out, "\n%s\n%s\n", date_encode(k->first, first), date_encode(k->last, last)));
+        TRY(buf_addf(out, "\n%s\n%s\n", date_encode(k->valid_from, first),
+                     date_encode(k->valid_until, last)));
     }
     return GZ_OK;
 }
 
-static enum gz_err decode_caller_keys(struct bytes text, struct api_caller_settings *t)
+static enum gz_err decode_caller_keys(struct bytes text, struct api_caller_settings *settings)
 {
     struct bytes vkey, first, last;
-    for (t->keys_n = 0; bytes_take_line(&text, &vkey); t->keys_n++) {
-        struct http_key *k = &t->keys[t->keys_n];
-        if (t->keys_n == CALLER_KEYS_MAX || !bytes_take_line(&text, &first) ||
+    for (settings->keys_n = 0; bytes_take_line(&text, &vkey); settings->keys_n++) {
+        struct http_signing_key *k = &settings->keys[settings->keys_n];
+        if (settings->keys_n == CALLER_KEYS_MAX || !bytes_take_line(&text, &first) ||
             !bytes_take_line(&text, &last) || key_decode(vkey, &k->key) != GZ_OK ||
-            date_decode(first, &k->first) != GZ_OK || date_decode(last, &k->last) != GZ_OK)
+            date_decode(first, &k->valid_from) != GZ_OK ||
+            date_decode(last, &k->valid_until) != GZ_OK)
             return GZ_CORRUPT;
     }
     return GZ_OK;
 }
 
-static enum gz_err put_caller_terms(struct db *db, const struct caller *c, bool is_proposal)
+static enum gz_err put_caller_settings(struct db *db, const struct caller *c, bool is_proposal)
 {
     static const char sql[] =
         "INSERT INTO caller_terms (name, is_proposal, purpose, agreement, sources, rights,"
@@ -49,8 +52,8 @@ static enum gz_err put_caller_terms(struct db *db, const struct caller *c, bool 
     DEFER(buf_fini) struct buf        keys = {0};
     TRY(encode_caller_keys(t, &keys));
     return DB_RUN(db, sql, c->name, is_proposal, t->purpose, t->agreement, t->access.sources,
-                  t->access.rights, t->access.must_seal, t->quota.per_second, t->quota.at_once,
-                  t->quota.mib_per_day, buf_bytes(&keys));
+                  t->access.rights, t->access.must_encrypt_body, t->quota.requests_per_second,
+                  t->quota.concurrent, t->quota.mib_per_day, buf_bytes(&keys));
 }
 
 enum gz_err api_caller_put(struct db *db, const struct caller *c)
@@ -61,20 +64,21 @@ enum gz_err api_caller_put(struct db *db, const struct caller *c)
         " assessed_day = excluded.assessed_day, asked_by = excluded.asked_by,"
         " has_proposal = excluded.has_proposal";
     TRY(DB_RUN(db, sql, c->name, c->state, c->assessed_day, c->asked_by, c->has_proposal));
-    TRY(put_caller_terms(db, c, false));
-    return put_caller_terms(db, c, true);
+    TRY(put_caller_settings(db, c, false));
+    return put_caller_settings(db, c, true);
 }
 
-static enum gz_err read_caller_terms(struct statement *q, struct api_caller_settings *t)
+static enum gz_err read_caller_settings(struct statement *q, struct api_caller_settings *settings)
 {
     TRY(statement_row(q));
-    TRY(column_text(q, 0, t->purpose, sizeof t->purpose));
-    TRY(column_text(q, 1, t->agreement, sizeof t->agreement));
-    TRY(column_text(q, 2, t->access.sources, sizeof t->access.sources));
-    t->access.rights = (unsigned)column_i64(q, 3);
-    t->access.must_seal = column_i64(q, 4) != 0;
-    t->quota = (struct api_caller_quota){column_u64(q, 5), column_u64(q, 6), column_u64(q, 7)};
-    return decode_caller_keys(column_bytes(q, 8), t);
+    TRY(column_text(q, 0, settings->purpose, sizeof settings->purpose));
+    TRY(column_text(q, 1, settings->agreement, sizeof settings->agreement));
+    TRY(column_text(q, 2, settings->access.sources, sizeof settings->access.sources));
+    settings->access.rights = (unsigned)column_i64(q, 3);
+    settings->access.must_encrypt_body = column_i64(q, 4) != 0;
+    settings->quota =
+        (struct api_caller_quota){column_u64(q, 5), column_u64(q, 6), column_u64(q, 7)};
+    return decode_caller_keys(column_bytes(q, 8), settings);
 }
 
 enum gz_err api_caller_get(struct db *db, struct bytes name, struct caller *out)
@@ -84,13 +88,13 @@ enum gz_err api_caller_get(struct db *db, struct bytes name, struct caller *out)
         " vkeys, c.name, state, assessed_day, asked_by, has_proposal FROM caller c"
         " JOIN caller_terms t ON t.name = c.name WHERE c.name = ? ORDER BY is_proposal";
     DB_QUERY(q, db, sql, name);
-    TRY(read_caller_terms(&q, &out->terms));
-    TRY(read_caller_terms(&q, &out->proposal));
-    out->state = (enum caller_state)column_i64(&q, 10);
+    TRY(read_caller_settings(&q, &out->terms));
+    TRY(read_caller_settings(&q, &out->proposal));
+    out->state = (enum api_caller_lifecycle_state)column_i64(&q, 10);
     out->assessed_day = column_i64(&q, 11);
     out->asked_by = column_i64(&q, 12);
     out->has_proposal = column_i64(&q, 13) != 0;
-    if (out->state < CALLER_ASKED || out->state > CALLER_ENDED) return GZ_CORRUPT;
+    if (out->state < CALLER_REQUESTED || out->state > CALLER_TERMINATED) return GZ_CORRUPT;
     return column_text(&q, 9, out->name, sizeof out->name);
 }
 
@@ -110,7 +114,7 @@ enum gz_err api_caller_event_add(struct db *db, const char *name, const struct a
 {
     static const char sql[] =
         "INSERT INTO caller_event (name, at_s, act, person, detail) VALUES (?, ?, ?, ?, ?)";
-    return DB_INSERT(&(int64_t){0}, db, sql, name, e->at_s, e->act, e->person, e->detail);
+    return DB_INSERT(&(int64_t){0}, db, sql, name, e->at_s, e->action, e->actor, e->detail);
 }
 
 enum gz_err api_caller_event_list(struct db *db, const char *name, api_caller_event_visitor visit,

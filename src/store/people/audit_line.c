@@ -3,13 +3,13 @@
 #include "base/beijing.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 #include "store/db/schema.h"
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 #include "store/loan_matters.h"
 
-/* A hash of the wrong length is read as zeros, so that a damaged line does not block new
- * actions. */
+/* Converts a column to a hash. A value of the wrong length gives zeros, so that a damaged audit log
+ * line does not block new actions. */
 static struct hash hash_from_column(struct bytes column)
 {
     struct hash hash = {0};
@@ -17,49 +17,50 @@ static struct hash hash_from_column(struct bytes column)
     return hash;
 }
 
-enum gz_err audit_line_last(struct db *db, struct audit_head *out)
+enum gz_err audit_log_head_get(struct db *db, struct audit_chain_head *out)
 {
-    *out = (struct audit_head){0};
+    *out = (struct audit_chain_head){0};
     DB_QUERY(q, db, "SELECT id, hash FROM audit_line ORDER BY id DESC LIMIT 1");
     const enum gz_err e = statement_row(&q);
     if (e == GZ_OK)
-        *out = (struct audit_head){column_i64(&q, 0), hash_from_column(column_bytes(&q, 1))};
+        *out = (struct audit_chain_head){column_i64(&q, 0), hash_from_column(column_bytes(&q, 1))};
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-enum gz_err audit_line_hash(struct db *db, int64_t n, struct hash *out)
+enum gz_err audit_line_get_hash(struct db *db, int64_t line_number, struct hash *out)
 {
-    DB_FIRST_ROW(q, db, "SELECT hash FROM audit_line WHERE id = ?", n);
+    DB_FIRST_ROW(q, db, "SELECT hash FROM audit_line WHERE id = ?", line_number);
     *out = hash_from_column(column_bytes(&q, 0));
     return GZ_OK;
 }
 
-struct search_columns {
+struct audit_search_columns {
     int64_t      day;
     struct bytes actor, act, subject;
 };
 
-static struct search_columns search_columns_of(const json_t *line)
+static struct audit_search_columns extract_audit_search_columns(const json_t *line)
 {
     struct time at;
     const bool  has_time = time_decode(json_member_bytes(line, "at"), &at) == GZ_OK;
     const char *subject = json_member_is(line, "loan", "") ? "thing" : "loan";
-    return (struct search_columns){.day = has_time ? date_to_days(date_in_beijing(at)) : 0,
-                                   .actor = bytes_str(json_member_str(line, "by")),
-                                   .act = bytes_str(json_member_str(line, "act")),
-                                   .subject = bytes_str(json_member_str(line, subject))};
+    return (struct audit_search_columns){.day = has_time ? date_to_days(date_in_beijing(at)) : 0,
+                                         .actor = bytes_str(json_member_str(line, "by")),
+                                         .act = bytes_str(json_member_str(line, "act")),
+                                         .subject = bytes_str(json_member_str(line, subject))};
 }
 
-enum gz_err audit_line_append(struct db *db, const json_t *line, struct audit_head *last)
+enum gz_err audit_line_append(struct db *db, const json_t *line,
+                              struct audit_chain_head *chain_head)
 {
     static const char sql[] = "INSERT INTO audit_line (id, hash, json, day, actor, act, subject)"
                               " VALUES (?, ?, ?, ?, ?, ?, ?)";
-    DEFER(buf_fini) struct buf  text = {0};
-    const struct search_columns columns = search_columns_of(line);
+    DEFER(buf_fini) struct buf        text = {0};
+    const struct audit_search_columns columns = extract_audit_search_columns(line);
     TRY(json_add_text(line, &text));
-    *last = audit_head_after(*last, buf_bytes(&text));
-    return DB_RUN(db, sql, last->count, BLOB(BYTES_OF(last->hash.b)), buf_bytes(&text), columns.day,
-                  columns.actor, columns.act, columns.subject);
+    *chain_head = audit_chain_append_line(*chain_head, buf_bytes(&text));
+    return DB_RUN(db, sql, chain_head->lines_n, BLOB(BYTES_OF(chain_head->hash.b)),
+                  buf_bytes(&text), columns.day, columns.actor, columns.act, columns.subject);
 }
 
 #define SELECT_LINES                                                                               \
@@ -87,9 +88,10 @@ static enum gz_err read_audit_line(const struct statement *q, struct loaded_audi
     r->json = json_parse(text);
     r->hash = hash_from_column(column_bytes(q, 1));
     r->previous = hash_from_column(column_bytes(q, 2));
-    const struct search_columns columns = search_columns_of(r->json);
-    const bool                  is_intact =
-        hash_eq(audit_head_after((struct audit_head){.hash = r->previous}, text).hash, r->hash) &&
+    const struct audit_search_columns columns = extract_audit_search_columns(r->json);
+    const bool                        is_intact =
+        hash_eq(audit_chain_append_line((struct audit_chain_head){.hash = r->previous}, text).hash,
+                r->hash) &&
         columns.day == column_i64(q, 4) && bytes_eq(columns.actor, column_bytes(q, 5)) &&
         bytes_eq(columns.act, column_bytes(q, 6)) && bytes_eq(columns.subject, column_bytes(q, 7));
     r->line = (struct audit_line){
@@ -97,22 +99,26 @@ static enum gz_err read_audit_line(const struct statement *q, struct loaded_audi
     return GZ_OK;
 }
 
-static enum gz_err read_numbered_line(struct db *db, int64_t n, struct loaded_audit_line *out)
+static enum gz_err read_audit_line_by_number(struct db *db, int64_t line_number,
+                                             struct loaded_audit_line *out)
 {
-    DB_FIRST_ROW(q, db, SELECT_LINES "l.id = ?", n);
+    DB_FIRST_ROW(q, db, SELECT_LINES "l.id = ?", line_number);
     return read_audit_line(&q, out);
 }
 
-enum gz_err audit_line_visit(struct db *db, int64_t n, audit_line_visitor visit, void *ctx)
+enum gz_err audit_line_visit_by_number(struct db *db, int64_t line_number, audit_line_visitor visit,
+                                       void *ctx)
 {
     DEFER(loaded_audit_line_fini) struct loaded_audit_line r = {0};
-    TRY(read_numbered_line(db, n, &r));
+    TRY(read_audit_line_by_number(db, line_number, &r));
     return visit(ctx, &r.line);
 }
 
-enum gz_err audit_lines_after(struct db *db, int64_t after, audit_line_visitor visit, void *ctx)
+enum gz_err audit_lines_visit_after(struct db *db, int64_t after_line, audit_line_visitor visit,
+                                    void *ctx)
 {
-    DB_QUERY(q, db, SELECT_LINES "l.id > ? ORDER BY l.id LIMIT ?", after, AUDIT_LINES_PER_READ);
+    DB_QUERY(q, db, SELECT_LINES "l.id > ? ORDER BY l.id LIMIT ?", after_line,
+             AUDIT_LINES_PER_READ);
     DB_EACH_ROW(q) {
         DEFER(loaded_audit_line_fini) struct loaded_audit_line r = {0};
         TRY(read_audit_line(&q, &r));
@@ -121,17 +127,17 @@ enum gz_err audit_lines_after(struct db *db, int64_t after, audit_line_visitor v
     return GZ_OK;
 }
 
-static enum gz_err count_intact_line(void *ctx, const struct audit_line *line)
+static enum gz_err verify_and_count_audit_line(void *ctx, const struct audit_line *line)
 {
     int64_t *count = ctx;
-    return ++*count == line->n && line->is_intact ? GZ_OK : GZ_CORRUPT;
+    return ++*count == line->line_number && line->is_intact ? GZ_OK : GZ_CORRUPT;
 }
 
 enum gz_err audit_lines_verify(struct db *db)
 {
     for (int64_t count = 0, after = -1; count > after;) {
         after = count;
-        TRY(audit_lines_after(db, after, count_intact_line, &count));
+        TRY(audit_lines_visit_after(db, after, verify_and_count_audit_line, &count));
     }
     return GZ_OK;
 }
@@ -141,41 +147,41 @@ enum gz_err audit_lines_verify(struct db *db)
     "l.day >= ?1 AND l.day <= ?2 AND (l.day < ?2 OR l.id < ?3)"                                    \
     " ORDER BY l.day DESC, l.id DESC LIMIT ?4"
 
-/* Chooses the SQL for a search of the audit log. Each combination of filters has an index that
- * yields its lines in order. A single loan or other subject has few lines, so the subject's index
- * serves all combinations that include one. */
-static const char *search_sql(const struct audit_query *query)
+/* Chooses the SQL for a search of the audit log, so that a database index returns the lines already
+ * sorted. A search for one subject, such as a loan, always uses the subject index, because each
+ * subject has few lines. */
+static const char *choose_audit_search_sql(const struct audit_query *query)
 {
     if (query->subject.n > 0)
         return SELECT_PLACES "l.subject = ?5 AND (l.actor = ?6 OR ?6 = '')"
                              " AND (l.act = ?7 OR ?7 = '') AND " NEWEST_FIRST;
-    if (query->actor.n > 0 && query->act.n > 0)
+    if (query->actor.n > 0 && query->action.n > 0)
         return SELECT_PLACES "l.actor = ?5 AND l.act = ?6 AND " NEWEST_FIRST;
     if (query->actor.n > 0) return SELECT_PLACES "l.actor = ?5 AND " NEWEST_FIRST;
-    if (query->act.n > 0) return SELECT_PLACES "l.act = ?5 AND " NEWEST_FIRST;
+    if (query->action.n > 0) return SELECT_PLACES "l.act = ?5 AND " NEWEST_FIRST;
     return SELECT_PLACES NEWEST_FIRST;
 }
 
-static enum gz_err read_line_day(struct db *db, int64_t n, int64_t *day)
+static enum gz_err read_day_of_audit_line(struct db *db, int64_t line_number, int64_t *day)
 {
-    return DB_VALUE(day, db, "SELECT l.day FROM audit_line l WHERE l.id = ?", n);
+    return DB_VALUE(day, db, "SELECT l.day FROM audit_line l WHERE l.id = ?", line_number);
 }
 
 enum gz_err audit_find_line_positions(struct db *db, const struct audit_query *query,
-                                      struct buf *places)
+                                      struct buf *positions)
 {
     DEFER(statement_end) struct statement q = {0};
-    const struct bytes                    texts[] = {query->subject, query->actor, query->act};
+    const struct bytes                    texts[] = {query->subject, query->actor, query->action};
     int64_t                               last_day = query->last_day;
-    if (query->before > 0) TRY(read_line_day(db, query->before, &last_day));
-    TRY(statement_read(db, search_sql(query), &q));
-    DB_BIND(&q, query->first_day, last_day, query->before > 0 ? query->before : INT64_MAX,
+    if (query->before_line > 0) TRY(read_day_of_audit_line(db, query->before_line, &last_day));
+    TRY(statement_read(db, choose_audit_search_sql(query), &q));
+    DB_BIND(&q, query->first_day, last_day, query->before_line > 0 ? query->before_line : INT64_MAX,
             query->limit);
     for (size_t i = 0; i < COUNT_OF(texts); i++)
         if (texts[i].n > 0 || query->subject.n > 0) bind_text(&q, texts[i]);
     DB_EACH_ROW(q) {
         const struct audit_line_position place = {column_i64(&q, 0), column_i64(&q, 1)};
-        TRY(buf_add(places, (struct bytes){(const uint8_t *)&place, sizeof place}));
+        TRY(buf_add(positions, (struct bytes){(const uint8_t *)&place, sizeof place}));
     }
     return GZ_OK;
 }
@@ -187,28 +193,28 @@ enum gz_err audit_lines_find(struct db *db, const struct audit_query *query,
     TRY(audit_find_line_positions(db, query, &found));
     const struct audit_line_position *places = (const void *)found.p;
     for (size_t i = 0; i < found.n / sizeof *places; i++)
-        TRY(audit_line_visit(db, places[i].n, visit, ctx));
+        TRY(audit_line_visit_by_number(db, places[i].line_number, visit, ctx));
     return GZ_OK;
 }
 
-struct audit_action audit_line_action(const json_t *line)
+struct logged_action_key audit_line_get_action_key(const json_t *line)
 {
     const char *route = json_member_str(line, "route"), *act = json_member_str(line, "act");
     if (json_member_is(line, "door", AUDIT_ENDPOINT_DELIVERY))
-        return (struct audit_action){AUDIT_ENDPOINT_DELIVERY, "", ""};
+        return (struct logged_action_key){AUDIT_ENDPOINT_DELIVERY, "", ""};
     if (route[0] != 0)
-        return (struct audit_action){route, json_member_str(line, "event"),
-                                     json_member_str(line, "detail")};
-    /* A line that counts repeated refusals without naming an account may cover several different
+        return (struct logged_action_key){route, json_member_str(line, "event"),
+                                          json_member_str(line, "detail")};
+    /* An audit line that summarises anonymous users' repeated refusals may cover several different
      * actions, so no single action is reported. */
     if (json_member_is(line, "result", AUDIT_REPEATED) && json_member_is(line, "by", ""))
-        return (struct audit_action){AUDIT_REPEATED, "", ""};
-    /* `guzheng account` stores its subcommand as the reason. */
+        return (struct logged_action_key){AUDIT_REPEATED, "", ""};
+    /* The command `guzheng account` writes its subcommand into the audit line's "reason" field. */
     const bool has_verb = strcmp(act, "account.change") == 0;
-    return (struct audit_action){act, has_verb ? json_member_str(line, "reason") : "", ""};
+    return (struct logged_action_key){act, has_verb ? json_member_str(line, "reason") : "", ""};
 }
 
-enum gz_err audit_list_anchor_record_ids(struct db *db, struct buf *ids)
+enum gz_err audit_list_hash_anchor_record_ids(struct db *db, struct buf *ids)
 {
     static const char sql[] =
         "SELECT id FROM record WHERE source = 'guzheng' AND number > '" AUDIT_HEAD_NUMBER "'"
@@ -231,15 +237,15 @@ enum gz_err audit_list_anchor_record_ids(struct db *db, struct buf *ids)
     " (SELECT c.matter_id FROM procedure_case c WHERE c.number = ?1),"                             \
     " (SELECT r.matter_id FROM record r WHERE r.uuid = ?1))"
 
-enum gz_err audit_find_loan_handle(struct db *db, int64_t matter_id, struct bytes number, char *out,
-                                   size_t size)
+enum gz_err audit_find_loan_public_id(struct db *db, int64_t matter_id, struct bytes reference,
+                                      char *out, size_t size)
 {
     DEFER(statement_end) struct statement q = {0};
     out[0] = 0;
-    if (db->schema != &schema_bank || (matter_id == 0 && number.n == 0)) return GZ_OK;
+    if (db->schema != &schema_bank || (matter_id == 0 && reference.n == 0)) return GZ_OK;
     TRY(statement_read(db, matter_id != 0 ? HANDLE_OF("?1") : HANDLE_OF(MATTER_OF_NUMBER), &q));
     if (matter_id != 0) bind_i64(&q, matter_id);
-    else bind_text(&q, number);
+    else bind_text(&q, reference);
     const enum gz_err e = statement_row(&q);
     if (e == GZ_OK) return column_text(&q, 0, out, size);
     return e == GZ_MISSING ? GZ_OK : e;

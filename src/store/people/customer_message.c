@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 
 enum { SENT_FOR_S = 7 * 86400, KEPT_FOR_S = 30 * 86400 };
 
@@ -13,45 +13,46 @@ enum { SENT_FOR_S = 7 * 86400, KEPT_FOR_S = 30 * 86400 };
     " SELECT ?1, ?2, ?3, ?4, ?4, ?5, p.person FROM (SELECT DISTINCT person FROM person_loan) p"
 
 static struct customer_message make_message(enum customer_message_kind kind, const char *link,
-                                            const char *once, struct time now)
+                                            const char *dedup_key, struct time now)
 {
-    struct customer_message m = {.kind = kind, .made_s = now.s, .until_s = now.s + SENT_FOR_S};
+    struct customer_message m = {.kind = kind, .created_s = now.s, .expires_s = now.s + SENT_FOR_S};
     (void)snprintf(m.link, sizeof m.link, "%s", link);
-    (void)snprintf(m.once, sizeof m.once, "%s", once);
+    (void)snprintf(m.dedup_key, sizeof m.dedup_key, "%s", dedup_key);
     return m;
 }
 
-static enum gz_err begin_insert(struct db *db, const char *sql, const struct customer_message *m,
-                                struct statement *q)
+static enum gz_err prepare_message_insert(struct db *db, const char *sql,
+                                          const struct customer_message *m, struct statement *q)
 {
     TRY(statement_write(db, sql, q));
-    DB_BIND(q, m->kind, m->link, m->once, m->made_s, m->until_s);
+    DB_BIND(q, m->kind, m->link, m->dedup_key, m->created_s, m->expires_s);
     return GZ_OK;
 }
 
-enum gz_err customer_message_put(struct db *db, const struct customer_message *m)
+enum gz_err customer_message_insert(struct db *db, const struct customer_message *m)
 {
     DEFER(statement_end) struct statement q = {0};
-    TRY(begin_insert(db, INSERT_MESSAGE " VALUES (?1, ?2, ?3, ?4, ?4, ?5, ?6)", m, &q));
-    bind_blob(&q, BYTES_OF(m->person));
+    TRY(prepare_message_insert(db, INSERT_MESSAGE " VALUES (?1, ?2, ?3, ?4, ?4, ?5, ?6)", m, &q));
+    bind_blob(&q, BYTES_OF(m->person_hash));
     return statement_run(&q, NULL);
 }
 
 enum gz_err customer_message_add(struct db *db, const uint8_t person[PERSON_HASH_SIZE],
                                  enum customer_message_kind kind, const char *link,
-                                 const char *once, struct time now)
+                                 const char *dedup_key, struct time now)
 {
-    struct customer_message m = make_message(kind, link, once, now);
-    memcpy(m.person, person, sizeof m.person);
-    return customer_message_put(db, &m);
+    struct customer_message m = make_message(kind, link, dedup_key, now);
+    memcpy(m.person_hash, person, sizeof m.person_hash);
+    return customer_message_insert(db, &m);
 }
 
-enum gz_err customer_message_add_for_all(struct db *db, enum customer_message_kind kind,
-                                         const char *link, const char *once, struct time now)
+enum gz_err customer_message_add_for_all_customers(struct db *db, enum customer_message_kind kind,
+                                                   const char *link, const char *dedup_key,
+                                                   struct time now)
 {
-    const struct customer_message         m = make_message(kind, link, once, now);
+    const struct customer_message         m = make_message(kind, link, dedup_key, now);
     DEFER(statement_end) struct statement q = {0};
-    TRY(begin_insert(db, INSERT_MESSAGE FOR_EVERYBODY, &m, &q));
+    TRY(prepare_message_insert(db, INSERT_MESSAGE FOR_EVERYBODY, &m, &q));
     return statement_run(&q, NULL);
 }
 
@@ -63,28 +64,28 @@ enum gz_err customer_message_next_due(struct db *db, struct time now, struct cus
     DB_FIRST_ROW(q, db, sql, now.s);
     *out = (struct customer_message){.id = column_i64(&q, 0),
                                      .kind = (enum customer_message_kind)column_i64(&q, 1),
-                                     .made_s = column_i64(&q, 2),
-                                     .until_s = column_i64(&q, 3),
+                                     .created_s = column_i64(&q, 2),
+                                     .expires_s = column_i64(&q, 3),
                                      .tries = column_i64(&q, 4)};
     const struct bytes person = column_bytes(&q, 5);
-    if (person.n != sizeof out->person) return GZ_CORRUPT;
-    memcpy(out->person, person.p, person.n);
+    if (person.n != sizeof out->person_hash) return GZ_CORRUPT;
+    memcpy(out->person_hash, person.p, person.n);
     TRY(column_text(&q, 6, out->link, sizeof out->link));
-    return column_text(&q, 7, out->once, sizeof out->once);
+    return column_text(&q, 7, out->dedup_key, sizeof out->dedup_key);
 }
 
-enum gz_err customer_message_find(struct db *db, const uint8_t person[PERSON_HASH_SIZE],
-                                  enum customer_message_kind kind)
+enum gz_err customer_message_check_exists(struct db *db, const uint8_t person[PERSON_HASH_SIZE],
+                                          enum customer_message_kind kind)
 {
     DB_QUERY(q, db, "SELECT 1 FROM customer_message WHERE person = ? AND kind = ? LIMIT 1",
              BLOB((struct bytes){person, PERSON_HASH_SIZE}), kind);
     return statement_row(&q);
 }
 
-enum gz_err customer_message_record_attempt(struct db *db, int64_t id, int64_t again_s)
+enum gz_err customer_message_record_attempt(struct db *db, int64_t id, int64_t next_attempt_s)
 {
     return DB_RUN(db, "UPDATE customer_message SET tries = tries + 1, next_s = ? WHERE id = ?",
-                  again_s, id);
+                  next_attempt_s, id);
 }
 
 enum gz_err customer_message_remove(struct db *db, int64_t id)
@@ -92,15 +93,15 @@ enum gz_err customer_message_remove(struct db *db, int64_t id)
     return DB_RUN(db, "DELETE FROM customer_message WHERE id = ?", id);
 }
 
-static enum gz_err find_older_message(struct db *db, int64_t before_s)
+static enum gz_err check_older_message_exists(struct db *db, int64_t before_s)
 {
     DB_QUERY(q, db, "SELECT 1 FROM customer_message WHERE made_s < ? LIMIT 1", before_s);
     return statement_row(&q);
 }
 
-enum gz_err customer_messages_expire(struct db *db, struct time now)
+enum gz_err customer_messages_delete_old(struct db *db, struct time now)
 {
-    const enum gz_err e = find_older_message(db, now.s - KEPT_FOR_S);
+    const enum gz_err e = check_older_message_exists(db, now.s - KEPT_FOR_S);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     DB_BEGIN(db);
     TRY(DB_RUN(db, "DELETE FROM customer_message WHERE made_s < ?", now.s - KEPT_FOR_S));
@@ -116,7 +117,7 @@ enum gz_err customer_messages_forget(struct db *db, int64_t matter_id)
     return DB_RUN(db, sql, matter_id);
 }
 
-enum gz_err next_loan_with_known_customer(struct db *db, int64_t *matter_id)
+enum gz_err next_loan_id_with_indexed_participant(struct db *db, int64_t *matter_id)
 {
     static const char sql[] =
         "SELECT matter_id FROM person_loan WHERE matter_id > ? ORDER BY matter_id LIMIT 1";

@@ -1,6 +1,6 @@
 #include "store/people/exit_customer.h"
 
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 
 #define CUSTOMERS_WITH_NOTICES                                                                     \
     " FROM (SELECT DISTINCT person FROM person_loan WHERE person BETWEEN ?1 AND ?2) p"             \
@@ -15,8 +15,8 @@ static void bind_one_or_all_person_hashes(struct statement *q, const uint8_t *pe
             BLOB((struct bytes){person == NULL ? last : person, PERSON_HASH_SIZE}));
 }
 
-enum gz_err exit_customers_count(struct db *db, const uint8_t *person,
-                                 struct exit_notice_customer_counts *out)
+enum gz_err shutdown_notices_count_customers(struct db *db, const uint8_t *person_hash,
+                                             struct shutdown_notice_counts *out)
 {
     static const char sql[] =
         "SELECT count(*), count(x.sent_day), count(CASE WHEN x.told_day > 0 THEN 1 END),"
@@ -24,40 +24,40 @@ enum gz_err exit_customers_count(struct db *db, const uint8_t *person,
         " coalesce(min(CASE WHEN x.told_day = 0 THEN x.sent_day END), 0)" CUSTOMERS_WITH_NOTICES;
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
-    bind_one_or_all_person_hashes(&q, person);
+    bind_one_or_all_person_hashes(&q, person_hash);
     TRY(statement_row(&q));
     const int64_t n = column_i64(&q, 0);
-    *out = (struct exit_notice_customer_counts){n, n - column_i64(&q, 1), n - column_i64(&q, 2),
-                                                column_i64(&q, 3), column_i64(&q, 4)};
+    *out = (struct shutdown_notice_counts){n, n - column_i64(&q, 1), n - column_i64(&q, 2),
+                                           column_i64(&q, 3), column_i64(&q, 4)};
     return GZ_OK;
 }
 
-enum gz_err exit_customers_mark_notice_sent(struct db *db, const uint8_t *person, int64_t day)
+enum gz_err shutdown_notice_mark_sent(struct db *db, const uint8_t *person_hash, int64_t day)
 {
     static const char sql[] =
         "INSERT INTO exit_customer (person, sent_day, told_day)"
         " SELECT p.person, ?3, 0" CUSTOMERS_WITH_NOTICES " WHERE x.person IS NULL";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_write(db, sql, &q));
-    bind_one_or_all_person_hashes(&q, person);
+    bind_one_or_all_person_hashes(&q, person_hash);
     bind_i64(&q, day);
     return statement_run(&q, NULL);
 }
 
-enum gz_err exit_customers_mark_notice_arrived(struct db *db, const uint8_t *person, int64_t day,
-                                               int64_t sent_until)
+enum gz_err shutdown_notice_mark_arrived(struct db *db, const uint8_t *person_hash, int64_t day,
+                                         int64_t latest_sent_day)
 {
     static const char sql[] = "UPDATE exit_customer SET told_day = ?3"
                               " WHERE person BETWEEN ?1 AND ?2 AND told_day = 0 AND sent_day <= ?4";
 
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_write(db, sql, &q));
-    bind_one_or_all_person_hashes(&q, person);
-    DB_BIND(&q, day, sent_until);
+    bind_one_or_all_person_hashes(&q, person_hash);
+    DB_BIND(&q, day, latest_sent_day);
     return statement_run(&q, NULL);
 }
 
-enum gz_err exit_customers_clear(struct db *db)
+enum gz_err shutdown_notices_delete_all(struct db *db)
 {
     return DB_RUN(db, "DELETE FROM exit_customer");
 }

@@ -1,18 +1,19 @@
-/* When each customer was sent the notice that the bank is ending the service (the "exit"), and when
- * it arrived. Every participant in a loan counts as a customer, even one who joined after the exit
- * was planned. `person` is a hash of PERSON_HASH_SIZE bytes, or NULL for everybody. Functions that
- * write require a transaction. */
+/* Stores when each customer was sent the notice that the bank is shutting down the service, and
+ * when it arrived. Every participant in a loan counts as a customer, even one who joined after the
+ * shutdown was planned. person_hash has PERSON_HASH_SIZE bytes, or is NULL for everybody. Functions
+ * that write require a transaction. */
 #pragma once
 #include "compliance/procedure.h"
 #include "store/people/person_loan.h"
 
-enum gz_err exit_customers_count(struct db *db, const uint8_t *person,
-                                 struct exit_notice_customer_counts *out);
-/* Records the day on which a customer was sent the notice that the service ends. The next function
- * records the day of its arrival. A day that is already stored is kept. */
-enum gz_err exit_customers_mark_notice_sent(struct db *db, const uint8_t *person, int64_t day);
-enum gz_err exit_customers_mark_notice_arrived(struct db *db, const uint8_t *person, int64_t day,
-                                               int64_t sent_until);
-enum gz_err exit_customers_clear(struct db *db);
-/* Removes this loan's customers who have no other loan. Call it before person_loan_remove. */
+enum gz_err shutdown_notices_count_customers(struct db *db, const uint8_t *person_hash,
+                                             struct shutdown_notice_counts *out);
+/* Records the day on which a customer was sent the notice that the bank is ending this service.
+ * This function and the next never overwrite a stored day. */
+enum gz_err shutdown_notice_mark_sent(struct db *db, const uint8_t *person_hash, int64_t day);
+enum gz_err shutdown_notice_mark_arrived(struct db *db, const uint8_t *person_hash, int64_t day,
+                                         int64_t latest_sent_day);
+enum gz_err shutdown_notices_delete_all(struct db *db);
+/* Deletes the service shutdown notices of this loan's customers who have no other loan. Call it
+ * before person_loan_remove. */
 enum gz_err exit_customers_forget(struct db *db, int64_t matter_id);

@@ -1,7 +1,7 @@
 #include "store/people/loan_branch.h"
 
 #include "store/db/row_sum.h"
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 #include "store/loan_matters.h"
 
 /* Selects the records that can determine a loan's branch. The text must match the condition of the
@@ -53,39 +53,40 @@ enum gz_err loan_branch_remove(struct db *db, int64_t matter_id)
     return DB_RUN(db, "DELETE FROM loan_branch WHERE matter_id = ?", matter_id);
 }
 
-enum gz_err loan_branches_each(struct db *db, loan_branch_visitor visit, void *ctx)
+enum gz_err loan_branches_visit_distinct(struct db *db, loan_branch_visitor visit, void *ctx)
 {
     DB_QUERY(q, db, "SELECT DISTINCT lender, sub_branch FROM loan_branch");
     DB_EACH_ROW(q) TRY(visit(ctx, column_bytes(&q, 0), column_bytes(&q, 1)));
     return GZ_OK;
 }
 
-/* --- the job's input -------------------------------------------------------------------------- */
+/* --- finding the records from which the cache of loans' branches is filled -------------------- */
 
-enum gz_err contract_records_after(struct db *db, int64_t after,
-                                   struct branch_record out[LOAN_BRANCH_BATCH], size_t *n)
+enum gz_err contract_and_correction_records_after(struct db *db, int64_t after_record_id,
+                                                  struct branch_record out[LOAN_BRANCH_BATCH],
+                                                  size_t              *n)
 {
     static const char sql[] =
         "SELECT id, " LOAN_OF("r.matter_id") " FROM record r INDEXED BY record_branch"
                                              " WHERE " OF_BRANCH " AND id > ? ORDER BY id LIMIT ?";
     enum gz_err e;
-    DB_QUERY(q, db, sql, after, LOAN_BRANCH_BATCH);
+    DB_QUERY(q, db, sql, after_record_id, LOAN_BRANCH_BATCH);
     for (*n = 0; (e = statement_row(&q)) == GZ_OK; (*n)++)
         out[*n] = (struct branch_record){column_i64(&q, 0), column_i64(&q, 1)};
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-enum gz_err contract_records_newest_id(struct db *db, int64_t *id)
+enum gz_err newest_contract_or_correction_id(struct db *db, int64_t *id)
 {
     return DB_VALUE(id, db, "SELECT max(id) FROM record INDEXED BY record_branch WHERE " OF_BRANCH);
 }
 
-enum gz_err branch_cache_get_cursor(struct db *db, int64_t *after)
+enum gz_err branch_cache_get_last_record_id(struct db *db, int64_t *last_record_id)
 {
-    return DB_VALUE(after, db, "SELECT after_record FROM branch_feed");
+    return DB_VALUE(last_record_id, db, "SELECT after_record FROM branch_feed");
 }
 
-enum gz_err branch_cache_set_cursor(struct db *db, int64_t after)
+enum gz_err branch_cache_set_last_record_id(struct db *db, int64_t last_record_id)
 {
-    return DB_RUN(db, "UPDATE branch_feed SET after_record = ?", after);
+    return DB_RUN(db, "UPDATE branch_feed SET after_record = ?", last_record_id);
 }

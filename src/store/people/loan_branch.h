@@ -18,21 +18,22 @@ struct branch_record {
 /* Reads a loan's cached lender and sub-branch. GZ_MISSING: the row is missing or damaged, or a
  * later record may have outdated it. */
 enum gz_err loan_branch_get(struct db *db, int64_t matter_id, struct loan_branch *out);
-/* Stores a loan's branch, which reflects at least the records up to as_of. Requires a
- * transaction. */
+/* Caches a loan's lender and sub-branch. as_of names the loan and the newest record from which they
+ * were derived. Requires a transaction. */
 enum gz_err loan_branch_put(struct db *db, struct branch_record as_of, const struct loan_branch *b);
 enum gz_err loan_branch_remove(struct db *db, int64_t matter_id);
 /* Visits each pair of lender and sub-branch once. */
 typedef enum gz_err (*loan_branch_visitor)(void *ctx, struct bytes lender, struct bytes sub_branch);
-enum gz_err loan_branches_each(struct db *db, loan_branch_visitor visit, void *ctx);
+enum gz_err loan_branches_visit_distinct(struct db *db, loan_branch_visitor visit, void *ctx);
 
-/* Returns up to LOAN_BRANCH_BATCH contract or correction records with an ID above `after`, in
- * order, and their count. */
-enum gz_err contract_records_after(struct db *db, int64_t after,
-                                   struct branch_record out[LOAN_BRANCH_BATCH], size_t *n);
+/* Returns up to LOAN_BRANCH_BATCH contract or correction records with an ID above
+ * `after_record_id`, in order, and their count. */
+enum gz_err contract_and_correction_records_after(struct db *db, int64_t after_record_id,
+                                                  struct branch_record out[LOAN_BRANCH_BATCH],
+                                                  size_t              *n);
 /* Returns the ID of the newest contract or correction record, or 0 if there is none. */
-enum gz_err contract_records_newest_id(struct db *db, int64_t *id);
-/* Reads the ID of the last record that the job which caches loans' branches has processed.
- * branch_cache_set_cursor stores it, and requires a transaction. */
-enum gz_err branch_cache_get_cursor(struct db *db, int64_t *after);
-enum gz_err branch_cache_set_cursor(struct db *db, int64_t after);
+enum gz_err newest_contract_or_correction_id(struct db *db, int64_t *id);
+/* Reads the ID of the last record that the background job has used to fill the cache of loans'
+ * branches. The next function stores that ID, and requires a transaction. */
+enum gz_err branch_cache_get_last_record_id(struct db *db, int64_t *last_record_id);
+enum gz_err branch_cache_set_last_record_id(struct db *db, int64_t last_record_id);

@@ -1,11 +1,11 @@
 #include "store/people/loan_index.h"
 
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 #include "store/loan_matters.h"
 
 static_assert(LOAN_INDEX_PART == 256, "as the statements below have it");
 
-/* --- updating --------------------------------------------------------------------------------- */
+/* --- adding and removing a loan's search index entries ---------------------------------------- */
 
 /* Reads the newest record ID that the loan's search index entries reflect, or 0 if the loan is not
  * indexed. */
@@ -30,7 +30,7 @@ static enum gz_err put_lender_and_template(struct db *db, const struct indexed_l
     return statement_run(&q, NULL);
 }
 
-static enum gz_err add_key(struct db *db, int64_t loan_id, int64_t key)
+static enum gz_err insert_loan_search_key(struct db *db, int64_t loan_id, int64_t key)
 {
     static const char sql[] = "INSERT INTO loan_key (part, key, loan_id) VALUES (?1 / 256, ?2, ?1)"
                               " ON CONFLICT DO NOTHING";
@@ -44,7 +44,8 @@ enum gz_err loan_index_put(struct db *db, const struct indexed_loan *loan)
     if (had >= loan->as_of) return GZ_OK;
     if (had != 0)
         TRY(DB_RUN(db, "DELETE FROM loan_key WHERE part = ?1 / 256 AND loan_id = ?1", loan->id));
-    for (size_t i = 0; i < loan->keys_n; i++) TRY(add_key(db, loan->id, loan->keys[i]));
+    for (size_t i = 0; i < loan->keys_n; i++)
+        TRY(insert_loan_search_key(db, loan->id, loan->keys[i]));
     return put_lender_and_template(db, loan);
 }
 
@@ -55,7 +56,7 @@ enum gz_err loan_index_remove(struct db *db, int64_t matter_id)
                   matter_id);
 }
 
-/* --- searching -------------------------------------------------------------------------------- */
+/* --- searching the loan index ----------------------------------------------------------------- */
 
 enum gz_err loan_index_find(struct db *db, int64_t key, int64_t *ids, size_t max, size_t *n)
 {
@@ -86,20 +87,22 @@ enum gz_err loan_index_count_by_template(struct db *db, loan_template_count_visi
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-/* --- the job's input -------------------------------------------------------------------------- */
+/* --- finding the loans to index --------------------------------------------------------------- */
 
-static enum gz_err begin_index_batch(struct db *db, struct loan_index_batch *out)
+static enum gz_err init_batch_record_range(struct db *db, struct unindexed_loan_batch *out)
 {
     static const char sql[] =
         "SELECT after_record, (SELECT coalesce(max(id), 0) FROM record) FROM label_feed";
     DB_FIRST_ROW(q, db, sql);
-    *out = (struct loan_index_batch){.from = column_i64(&q, 0), .newest = column_i64(&q, 1)};
-    out->to =
-        out->newest - out->from > LOAN_INDEX_RECORDS ? out->from + LOAN_INDEX_RECORDS : out->newest;
+    *out = (struct unindexed_loan_batch){.after_record_id = column_i64(&q, 0),
+                                         .newest_record_id = column_i64(&q, 1)};
+    out->last_record_id = out->newest_record_id - out->after_record_id > LOAN_INDEX_RECORDS
+                              ? out->after_record_id + LOAN_INDEX_RECORDS
+                              : out->newest_record_id;
     return GZ_OK;
 }
 
-enum gz_err loan_index_next_batch(struct db *db, struct loan_index_batch *out)
+enum gz_err loan_index_find_unindexed_loans(struct db *db, struct unindexed_loan_batch *out)
 {
     // clang-format off
     static const char sql[] =
@@ -109,18 +112,18 @@ enum gz_err loan_index_next_batch(struct db *db, struct loan_index_batch *out)
         " AND l.as_of >= r.id) ORDER BY r.id";
     // clang-format on
     enum gz_err e = GZ_OK;
-    TRY(begin_index_batch(db, out));
-    DB_QUERY(q, db, sql, out->from, out->to);
+    TRY(init_batch_record_range(db, out));
+    DB_QUERY(q, db, sql, out->after_record_id, out->last_record_id);
     while (out->n < LOAN_INDEX_BATCH && (e = statement_row(&q)) == GZ_OK) {
         size_t at = 0;
-        while (at < out->n && out->loans[at] != column_i64(&q, 1)) at++;
-        if (at == out->n) out->loans[out->n++] = column_i64(&q, 1);
-        if (out->n == LOAN_INDEX_BATCH) out->to = column_i64(&q, 0);
+        while (at < out->n && out->loan_ids[at] != column_i64(&q, 1)) at++;
+        if (at == out->n) out->loan_ids[out->n++] = column_i64(&q, 1);
+        if (out->n == LOAN_INDEX_BATCH) out->last_record_id = column_i64(&q, 0);
     }
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-enum gz_err loan_index_advance_cursor(struct db *db, int64_t record_id)
+enum gz_err loan_index_mark_records_processed(struct db *db, int64_t record_id)
 {
     return DB_RUN(db, "UPDATE label_feed SET after_record = max(after_record, ?)", record_id);
 }

@@ -1,6 +1,6 @@
-/* The index by which staff search for loans: keyed hashes of each loan's names and numbers
- * (app/loan/find_loans.h), and a label that shows which settings the loan needs. A background job
- * fills it from the records. A loan's rows are deleted when its keys are destroyed.
+/* The index by which staff search for loans. It holds keyed hashes of each loan's names and numbers
+ * (app/loan/find_loans.h), and the loan's lender and contract template. A background job fills it
+ * from the records. A loan's rows are deleted when its keys are destroyed.
  *
  * The index is partitioned into ranges of LOAN_INDEX_PART consecutive loan IDs, and a search
  * queries every partition. In a single tree ordered by hash, each insert would dirty its own
@@ -17,8 +17,9 @@ struct loan_lender_and_template {
     struct bytes lender, sub_branch, template_id, template_version;
 };
 struct indexed_loan {
-    int64_t id;
-    int64_t as_of; /* The bank's newest record ID before the loan was read. */
+    int64_t                         id;
+    /* The ID of the bank's newest record just before the loan was read for indexing. */
+    int64_t                         as_of;
     struct loan_lender_and_template label;
     const int64_t                  *keys;
     size_t                          keys_n;
@@ -40,14 +41,15 @@ typedef enum gz_err (*loan_template_count_visitor)(void                         
 enum gz_err loan_index_count_by_template(struct db *db, loan_template_count_visitor visit,
                                          void *ctx);
 
-/* The next batch of loans to index: those with a contract, party, drawdown or correction that the
- * index lacks, among at most LOAN_INDEX_RECORDS records. */
-struct loan_index_batch {
-    /* The batch covers record IDs in (from, to]. `newest` is the ID of the bank's newest record. */
-    int64_t from, to, newest;
+/* The next loans to add to the search index: those with a contract, party, drawdown or correction
+ * record that is not indexed yet. At most LOAN_INDEX_RECORDS records are examined for one batch. */
+struct unindexed_loan_batch {
+    /* The batch covers the record IDs after after_record_id, up to and including last_record_id. */
+    int64_t after_record_id, last_record_id, newest_record_id;
     size_t  n;
-    int64_t loans[LOAN_INDEX_BATCH];
+    int64_t loan_ids[LOAN_INDEX_BATCH];
 };
-enum gz_err loan_index_next_batch(struct db *db, struct loan_index_batch *out);
-/* Marks all records up to record_id as processed. Requires a transaction. */
-enum gz_err loan_index_advance_cursor(struct db *db, int64_t record_id);
+enum gz_err loan_index_find_unindexed_loans(struct db *db, struct unindexed_loan_batch *out);
+/* Records that the loan search index includes all records up to record_id. Requires a
+ * transaction. */
+enum gz_err loan_index_mark_records_processed(struct db *db, int64_t record_id);

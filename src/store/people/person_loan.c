@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 #include "store/loan_matters.h"
 
 enum gz_err person_loan_add(struct db *db, const struct person_loan *p)
@@ -17,16 +17,16 @@ enum gz_err person_loan_remove(struct db *db, int64_t matter_id)
     return DB_RUN(db, "DELETE FROM person_loan WHERE matter_id = ?", matter_id);
 }
 
-enum gz_err person_loan_move_to_loan(struct db *db, int64_t from_id, int64_t to_id)
+enum gz_err loan_participants_move(struct db *db, int64_t from_loan_id, int64_t to_loan_id)
 {
     static const char sql[] = "INSERT OR IGNORE INTO person_loan (person, matter_id, role)"
                               " SELECT person, ?, role FROM person_loan WHERE matter_id = ?";
-    TRY(DB_RUN(db, sql, to_id, from_id));
-    return from_id == to_id ? GZ_OK : person_loan_remove(db, from_id);
+    TRY(DB_RUN(db, sql, to_loan_id, from_loan_id));
+    return from_loan_id == to_loan_id ? GZ_OK : person_loan_remove(db, from_loan_id);
 }
 
-enum gz_err person_loan_list(struct db *db, const uint8_t person[PERSON_HASH_SIZE],
-                             person_loan_visitor visit, void *ctx)
+enum gz_err person_list_loan_roles(struct db *db, const uint8_t person[PERSON_HASH_SIZE],
+                                   person_loan_visitor visit, void *ctx)
 {
     static const char sql[] = "SELECT matter_id, role FROM person_loan WHERE person = ?"
                               " ORDER BY matter_id DESC, role LIMIT ?";
@@ -34,7 +34,7 @@ enum gz_err person_loan_list(struct db *db, const uint8_t person[PERSON_HASH_SIZ
     DB_QUERY(q, db, sql, BLOB((struct bytes){person, PERSON_HASH_SIZE}), PERSON_LOANS_MAX);
     while ((e = statement_row(&q)) == GZ_OK) {
         struct person_loan p = {.matter_id = column_i64(&q, 0),
-                                .role = (enum person_role)column_i64(&q, 1)};
+                                .role = (enum loan_participant_role)column_i64(&q, 1)};
         memcpy(p.person, person, sizeof p.person);
         TRY(visit(ctx, &p));
     }
@@ -50,7 +50,8 @@ enum gz_err person_loan_check(struct db *db, const uint8_t person[PERSON_HASH_SI
     return statement_row(&q);
 }
 
-enum gz_err person_index_next_record(struct db *db, int64_t *record_id, int64_t *matter_id)
+enum gz_err person_index_next_unindexed_record(struct db *db, int64_t *record_id,
+                                               int64_t *matter_id)
 {
     static const char sql[] = "SELECT id, " LOAN_OF(
         "r.matter_id") " FROM record r"
@@ -62,7 +63,7 @@ enum gz_err person_index_next_record(struct db *db, int64_t *record_id, int64_t 
     return GZ_OK;
 }
 
-enum gz_err person_index_set_cursor(struct db *db, int64_t record_id)
+enum gz_err person_index_mark_records_processed(struct db *db, int64_t record_id)
 {
     return DB_RUN(db, "UPDATE person_feed SET after_record = ?", record_id);
 }

@@ -6,8 +6,8 @@
 
 enum { PERSON_HASH_SIZE = 16, PERSON_LOANS_MAX = 200 };
 
-/* These numbers are stored in the database, so never change them. */
-enum person_role {
+/* A person's role in a loan. These numbers are stored in the database, so never change them. */
+enum loan_participant_role {
     PERSON_BORROWER = 1, /* A borrower (借款人), alone or jointly. */
     /* The borrowing firm's legal representative (法定代表人), or the sole trader (经营者). */
     PERSON_OWNER = 2,
@@ -15,28 +15,30 @@ enum person_role {
     PERSON_PLEDGER = 4,   /* A mortgagor (抵押人) or pledgor (出质人). */
 };
 struct person_loan {
-    uint8_t          person[PERSON_HASH_SIZE];
-    int64_t          matter_id;
-    enum person_role role;
+    uint8_t                    person[PERSON_HASH_SIZE];
+    int64_t                    matter_id;
+    enum loan_participant_role role;
 };
 
-/* Records a person's role in a loan. Adding an existing row changes nothing. This function and the
- * next two require a transaction. */
+/* Records a person's role in a loan. Adding an existing row changes nothing. Adding, removing and
+ * moving rows require a transaction. */
 enum gz_err person_loan_add(struct db *db, const struct person_loan *p);
 enum gz_err person_loan_remove(struct db *db, int64_t matter_id);
-enum gz_err person_loan_move_to_loan(struct db *db, int64_t from_id, int64_t to_id);
+enum gz_err loan_participants_move(struct db *db, int64_t from_loan_id, int64_t to_loan_id);
 
-/* person_loan_list visits up to PERSON_LOANS_MAX rows, newest loan first. */
+/* person_list_loan_roles visits up to PERSON_LOANS_MAX rows, newest loan first. */
 typedef enum gz_err (*person_loan_visitor)(void *ctx, const struct person_loan *p);
-enum gz_err person_loan_list(struct db *db, const uint8_t person[PERSON_HASH_SIZE],
-                             person_loan_visitor visit, void *ctx);
+enum gz_err person_list_loan_roles(struct db *db, const uint8_t person[PERSON_HASH_SIZE],
+                                   person_loan_visitor visit, void *ctx);
 
 /* Returns GZ_OK if the person has a role in this loan, and otherwise GZ_MISSING. */
 enum gz_err person_loan_check(struct db *db, const uint8_t person[PERSON_HASH_SIZE],
                               int64_t matter_id);
 
-/* Returns the next unprocessed record that may name a loan's participants. GZ_MISSING: none is
- * left. */
-enum gz_err person_index_next_record(struct db *db, int64_t *record_id, int64_t *matter_id);
-/* Marks all records up to record_id as processed. Requires a transaction. */
-enum gz_err person_index_set_cursor(struct db *db, int64_t record_id);
+/* Returns the next record that may name a loan's borrower or guarantor and is not yet in the index
+ * of persons' loans. GZ_MISSING: none is left. */
+enum gz_err person_index_next_unindexed_record(struct db *db, int64_t *record_id,
+                                               int64_t *matter_id);
+/* Records that the index of persons' loans includes all records up to record_id. Requires a
+ * transaction. */
+enum gz_err person_index_mark_records_processed(struct db *db, int64_t record_id);

@@ -1,11 +1,11 @@
 #include "store/people/procedure_row.h"
 
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 #include "store/loan_matters.h"
 
 #define PROCEDURE_COLUMNS "number, kind, matter_id, person, state, ended_s, stopped_s, fund_fen"
 
-enum gz_err procedure_row_put(struct db *db, const struct procedure_row *r)
+enum gz_err compliance_case_row_put(struct db *db, const struct procedure_row *r)
 {
     static const char sql[] =
         "INSERT INTO procedure_case (" PROCEDURE_COLUMNS ") VALUES (?, ?, ?, ?, ?, ?, ?, ?)"
@@ -15,7 +15,7 @@ enum gz_err procedure_row_put(struct db *db, const struct procedure_row *r)
                   r->stopped_s, r->fund_fen);
 }
 
-static enum gz_err read_procedure_row(struct statement *q, struct procedure_row *out)
+static enum gz_err read_compliance_case_row(struct statement *q, struct procedure_row *out)
 {
     TRY(statement_row(q));
     if (column_i64(q, 1) < 0 || column_i64(q, 1) >= PROCEDURE_KINDS) return GZ_CORRUPT;
@@ -29,14 +29,16 @@ static enum gz_err read_procedure_row(struct statement *q, struct procedure_row 
     return column_text(q, 3, out->person, sizeof out->person);
 }
 
-enum gz_err procedure_row_get(struct db *db, struct bytes number, struct procedure_row *out)
+enum gz_err compliance_case_row_get(struct db *db, struct bytes case_number,
+                                    struct procedure_row *out)
 {
-    DB_QUERY(q, db, "SELECT " PROCEDURE_COLUMNS " FROM procedure_case WHERE number = ?", number);
-    return read_procedure_row(&q, out);
+    DB_QUERY(q, db, "SELECT " PROCEDURE_COLUMNS " FROM procedure_case WHERE number = ?",
+             case_number);
+    return read_compliance_case_row(&q, out);
 }
 
-static enum gz_err collect_procedure_rows(struct db *db, enum procedure_kind kind, int64_t since_s,
-                                          struct buf *out)
+static enum gz_err collect_compliance_case_rows(struct db *db, enum procedure_kind kind,
+                                                int64_t since_s, struct buf *out)
 {
     static const char sql[] = "SELECT " PROCEDURE_COLUMNS " FROM procedure_case"
                               " WHERE kind = ? AND ended_s >= ? ORDER BY ended_s, number";
@@ -44,16 +46,16 @@ static enum gz_err collect_procedure_rows(struct db *db, enum procedure_kind kin
     struct procedure_row row;
     enum gz_err          e;
     DB_QUERY(q, db, sql, kind, since_s);
-    while ((e = read_procedure_row(&q, &row)) == GZ_OK)
+    while ((e = read_compliance_case_row(&q, &row)) == GZ_OK)
         TRY(buf_add(out, (struct bytes){(const uint8_t *)&row, sizeof row}));
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-enum gz_err procedure_rows_each(struct db *db, enum procedure_kind kind, int64_t since_s,
-                                procedure_row_visitor visit, void *ctx)
+enum gz_err compliance_case_rows_visit(struct db *db, enum procedure_kind kind, int64_t since_s,
+                                       procedure_row_visitor visit, void *ctx)
 {
     DEFER(buf_fini) struct buf rows = {0};
-    TRY(collect_procedure_rows(db, kind, since_s, &rows));
+    TRY(collect_compliance_case_rows(db, kind, since_s, &rows));
     for (size_t at = 0; at < rows.n; at += sizeof(struct procedure_row))
         TRY(visit(ctx, (const void *)(rows.p + at)));
     return GZ_OK;
@@ -64,7 +66,7 @@ enum gz_err procedure_row_of_exit(struct db *db, struct procedure_row *out)
     static const char sql[] =
         "SELECT " PROCEDURE_COLUMNS " FROM procedure_case WHERE kind = ? AND state <> ?";
     DB_QUERY(q, db, sql, PROCEDURE_EXIT, EXIT_ABANDONED);
-    return read_procedure_row(&q, out);
+    return read_compliance_case_row(&q, out);
 }
 
 enum gz_err procedure_rows_forget(struct db *db, int64_t loan_id)
@@ -74,9 +76,10 @@ enum gz_err procedure_rows_forget(struct db *db, int64_t loan_id)
     return DB_RUN(db, sql, loan_id);
 }
 
-enum gz_err procedure_step_add(struct db *db, const char *number, int64_t record_id)
+enum gz_err compliance_case_add_step_record(struct db *db, const char *case_number,
+                                            int64_t record_id)
 {
-    return DB_RUN(db, "INSERT INTO procedure_step (number, record_id) VALUES (?, ?)", number,
+    return DB_RUN(db, "INSERT INTO procedure_step (number, record_id) VALUES (?, ?)", case_number,
                   record_id);
 }
 
@@ -87,24 +90,25 @@ static enum gz_err read_single_int64(struct statement *q, int64_t *out)
     return GZ_OK;
 }
 
-enum gz_err procedure_step_next(struct db *db, const char *number, int64_t *record_id)
+enum gz_err compliance_case_next_step_record(struct db *db, const char *case_number,
+                                             int64_t *record_id)
 {
     static const char sql[] = "SELECT record_id FROM procedure_step"
                               " WHERE number = ? AND record_id > ? ORDER BY record_id LIMIT 1";
 
-    DB_QUERY(q, db, sql, number, *record_id);
+    DB_QUERY(q, db, sql, case_number, *record_id);
     return read_single_int64(&q, record_id);
 }
 
-enum gz_err procedure_totals_get(struct db *db, enum procedure_kind kind,
-                                 struct procedure_totals *out)
+enum gz_err compliance_case_totals_get(struct db *db, enum procedure_kind kind,
+                                       struct compliance_case_totals *out)
 {
     static const char sql[] =
         "SELECT count(CASE WHEN state <> 0 THEN 1 END), count(CASE WHEN ended_s = ? THEN 1 END),"
         " coalesce(sum(fund_fen), 0), coalesce(max(ended_s), 0) FROM procedure_case WHERE kind = ?";
     DB_FIRST_ROW(q, db, sql, PROCEDURE_NOT_ENDED, kind);
-    *out = (struct procedure_totals){column_i64(&q, 0), column_i64(&q, 1), column_i64(&q, 2),
-                                     column_i64(&q, 3)};
+    *out = (struct compliance_case_totals){column_i64(&q, 0), column_i64(&q, 1), column_i64(&q, 2),
+                                           column_i64(&q, 3)};
     return GZ_OK;
 }
 

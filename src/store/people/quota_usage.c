@@ -1,13 +1,13 @@
 #include "store/people/quota_usage.h"
 
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 
 static enum gz_err sum_quota_usage(struct db *db, const struct quota_usage_key *key, int64_t days,
                                    struct quota_usage *out)
 {
     static const char sql[] =
         "SELECT steps, bytes FROM spending WHERE spender = ? AND budget = ? AND spent_on > ?";
-    DB_QUERY(q, db, sql, key->spender, budget_of(key->kind)->name, key->day - days);
+    DB_QUERY(q, db, sql, key->account_name, budget_of(key->kind)->name, key->day - days);
     *out = (struct quota_usage){0};
     DB_EACH_ROW(q) {
         out->steps += column_i64(&q, 0);
@@ -35,5 +35,5 @@ enum gz_err quota_usage_add(struct db *db, const struct quota_usage_key *key, in
         " ON CONFLICT (spender, budget, spent_on) DO UPDATE SET steps = spending.steps + 1,"
         " bytes = spending.bytes + excluded.bytes";
     TRY(remove_old_quota_usage(db, key->day));
-    return DB_RUN(db, sql, key->spender, budget_of(key->kind)->name, key->day, bytes);
+    return DB_RUN(db, sql, key->account_name, budget_of(key->kind)->name, key->day, bytes);
 }

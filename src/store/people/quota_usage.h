@@ -1,12 +1,13 @@
-/* Each customer's or defendant's daily use of those quotas ("budgets") that survive a restart. */
+/* Stores how much of each daily quota a customer or defendant has used, for the quotas that must
+ * survive a restart. */
 #pragma once
-#include "compliance/budget.h"
+#include "compliance/request_rate_budgets.h"
 #include "store/db/db.h"
 
 struct quota_usage_key {
-    struct bytes     spender; /* The user's account name. */
+    struct bytes     account_name; /* The user's account name. */
     enum budget_kind kind;
-    int64_t          day; /* In days since 1970. */
+    int64_t          day; /* The day of the usage, counted from 1970. */
 };
 
 /* Returns a user's quota usage on the key's day, and in the year (BUDGET_YEAR_DAYS) that ends with

@@ -1,18 +1,19 @@
 #include "store/robot/robot_task_metadata.h"
 
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 
-static enum gz_err read_head(const struct statement *q, struct robot_task_metadata *out)
+static enum gz_err read_task_metadata_row(const struct statement     *q,
+                                          struct robot_task_metadata *out)
 {
     *out = (struct robot_task_metadata){.id = column_i64(q, 0),
                                         .matter_id = column_i64(q, 1),
-                                        .round = column_i64(q, 2),
-                                        .state = (enum robot_state)column_i64(q, 3),
+                                        .task_group_id = column_i64(q, 2),
+                                        .state = (enum robot_task_state)column_i64(q, 3),
                                         .not_before_ms = column_i64(q, 6),
                                         .created_ms = column_i64(q, 7),
                                         .begun_ms = column_i64(q, 8),
                                         .ended_ms = column_i64(q, 9)};
-    TRY(column_text(q, 4, out->flow, sizeof out->flow));
+    TRY(column_text(q, 4, out->script_name, sizeof out->script_name));
     return column_text(q, 5, out->robot, sizeof out->robot);
 }
 
@@ -24,7 +25,7 @@ enum gz_err robot_task_metadata_list(struct db *db, int64_t since_ms,
         " WHERE n.matter_id = t.matter_id AND n.flow = t.flow AND n.id > t.id) THEN 5 ELSE state"
         " END, flow, robot, not_before_ms, created_ms, begun_ms, ended_ms FROM robot_task t"
         " WHERE state IN (?, ?, ?, ?) OR ended_ms >= ? ORDER BY round DESC, id";
-    static const enum robot_state         open[] = {ROBOT_WAITING, ROBOT_RUNNING, ROBOT_STOPPED,
+    static const enum robot_task_state    open[] = {ROBOT_WAITING, ROBOT_RUNNING, ROBOT_STOPPED,
                                                     ROBOT_STOPPING};
     DEFER(statement_end) struct statement q = {0};
     enum gz_err                           e;
@@ -33,7 +34,7 @@ enum gz_err robot_task_metadata_list(struct db *db, int64_t since_ms,
     bind_i64(&q, since_ms);
     while ((e = statement_row(&q)) == GZ_OK) {
         struct robot_task_metadata h;
-        TRY(read_head(&q, &h));
+        TRY(read_task_metadata_row(&q, &h));
         TRY(visit(ctx, &h));
     }
     return e == GZ_MISSING ? GZ_OK : e;

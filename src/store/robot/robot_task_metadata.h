@@ -3,15 +3,15 @@
 #include "store/robot/robot_task.h"
 
 struct robot_task_metadata {
-    int64_t          id, matter_id, round;
-    enum robot_state state;
-    char             flow[ROBOT_FLOW_MAX + 1], robot[ROBOT_NAME_MAX + 1];
-    int64_t          not_before_ms, created_ms, begun_ms, ended_ms;
+    int64_t               id, matter_id, task_group_id;
+    enum robot_task_state state;
+    char                  script_name[ROBOT_FLOW_MAX + 1], robot[ROBOT_NAME_MAX + 1];
+    int64_t               not_before_ms, created_ms, begun_ms, ended_ms;
 };
 typedef enum gz_err (*robot_task_metadata_visitor)(void *ctx, const struct robot_task_metadata *h);
-/* Visits the tasks that are open, wait for a person, or ended since since_ms. Tasks that were
- * requested together are adjacent, and the newest group comes first. A stopped task counts as
- * cancelled if it was requested again for the loan, because nobody needs to fix it. */
+/* Visits the robot tasks that are unfinished, need action by staff, or ended since since_ms. Tasks
+ * that were requested together are adjacent, and the newest group comes first. A stopped task is
+ * reported as cancelled if it was requested again for the loan, because nobody needs to fix it. */
 enum gz_err robot_task_metadata_list(struct db *db, int64_t since_ms,
                                      robot_task_metadata_visitor visit, void *ctx);
 

@@ -1,13 +1,13 @@
 /* A request of a defendant opens his case once, and once more for each transaction and its answer.
  */
-#include "api/court/party_pages.h"
+#include "api/court/defendant_portal_pages.h"
 #include "app/bank_fixture.h"
-#include "app/court/party/party_sign_in.h"
+#include "app/court/party/defendant_sign_in.h"
 #include "base/beijing.h"
 #include "call_counts.h"
 #include "host/http_call.h"
 #include "host/json_ref.h"
-#include "store/court/party_access.h"
+#include "store/court/party_sign_in_credentials.h"
 
 #define RECEIPT_ID "01900000-0000-7000-8000-000000000001"
 #define NUMBER     "370102199001011239"
@@ -86,18 +86,19 @@ static enum gz_err add_visited_suit(const struct court *c)
                               .received_ms = time_to_ms(clock_now())};
     char              now[TIME_TEXT_SIZE];
     DB_SESSION(db, c->records->pool);
-    TRY(court_filer_open(c, db, BYTES_LIT("bank"), &filer));
+    TRY(court_filer_load_or_create(c, db, BYTES_LIT("bank"), &filer));
     suit.filer_id = filer.id;
     TRY(buf_addf(&suit.status,
                  "{\"state\":\"accepted\",\"case_number\":\"1\",\"docket\":"
                  "[{\"code\":\"served\",\"by\":\"clerk\",\"party\":2,\"at\":\"%s\"}]}",
                  time_encode(clock_now(), BEIJING_MINUTES, now)));
-    TRY(vault_seal(&filer.key, BYTES_LIT(RECEIPT_ID), bytes_str(line), &sealed));
-    TRY(vault_seal(&filer.key, BYTES_LIT(RECEIPT_ID "/0/visit"),
+    TRY(vault_seal(&filer.encryption_key, BYTES_LIT(RECEIPT_ID), bytes_str(line), &sealed));
+    TRY(vault_seal(&filer.encryption_key, BYTES_LIT(RECEIPT_ID "/0/visit"),
                    BYTES_LIT("{\"number\":\"" NUMBER "\"}"), &visit));
     DB_BEGIN(db);
     TRY(filing_row_add(db, &suit, buf_bytes(&sealed)));
-    const struct person_in_case_key defendant = {suit.id, party_person_hash(c, BYTES_LIT(NUMBER))};
+    const struct person_in_case_key defendant = {suit.id,
+                                                 party_id_number_hash(c, BYTES_LIT(NUMBER))};
     TRY(party_case_session_set(db, &defendant, VISIT_ID, buf_bytes(&visit)));
     return db_commit(db);
 }
@@ -133,8 +134,8 @@ static int close_court(void **state)
 static void count_request(struct visited_court *v, const char *route, const char *body_text)
 {
     static struct http_call         without_fields;
-    struct party_site               site = {&v->court, ""};
-    const struct page_authenticator people = party_site_authenticator(&site);
+    struct defendant_portal_context site = {&v->court, ""};
+    const struct page_authenticator people = defendant_portal_authenticator(&site);
     const struct page_route        *found = party_page_routes;
     DEFER(json_unref) json_t       *body = json_loads(body_text, 0, NULL), *answer = NULL;
     struct page_call call = {.request = &(struct http_request){.internal = &without_fields},
@@ -143,9 +144,9 @@ static void count_request(struct visited_court *v, const char *route, const char
     while (strcmp(found->route, route) != 0) found++;
     call_counts_reset();
     lines_decrypted = 0;
-    assert_ok(people.get(people.ctx, VISIT_ID, &call));
+    assert_ok(people.load_account(people.ctx, VISIT_ID, &call));
     assert_ok(found->handler(&site, &call, &answer));
-    call.reading.free(call.reading.data);
+    call.caller_data.free(call.caller_data.data);
     print_message("%s: %zu statements, %zu decryptions of the line\n", route, count_statements(""),
                   lines_decrypted);
 }

@@ -1,14 +1,14 @@
 /* What a clerk enters on a loan's page: a repayment as one sum, and a sale or a write-off, which
  * needs a second person. The loan is that of cosigned_suit.h. */
-#include "api/litigation/record_actions.h"
+#include "api/litigation/record_edit_actions.h"
 
-#include "api/litigation/loan/loan_view.h"
-#include "api/litigation/loan/record_wording.h"
+#include "api/litigation/loan/loan_detail_json.h"
+#include "api/litigation/loan/record_field_labels.h"
 #include "api/litigation/progress/deadline_view.h"
 #include "app/litigation/lists/todo_list.h"
-#include "app/litigation/lists/background_screening.h"
-#include "app/litigation/deadline/enter_event.h"
-#include "app/litigation/draft/suit_sources.h"
+#include "app/litigation/lists/loan_screening_job.h"
+#include "app/litigation/deadline/enter_deadline_event.h"
+#include "app/litigation/draft/suit_fact_provenance.h"
 #include "app/litigation/motion/cosigned_suit.h"
 #include "base/beijing.h"
 
@@ -39,9 +39,9 @@ static enum gz_err post_act(struct sued *x, const char *quoted)
     DEFER(loan_facts_fini) struct loan_facts f = read_facts(x);
     DEFER(json_unref) json_t                *body = json_of_quoted(quoted), *answer = NULL;
     struct page_call                         call = {.who = x->officer, .now = clock_now()};
-    call.permit = account_permission_query(&x->officer, ACT_SUIT_MEND);
+    call.permit = account_build_permission_request(&x->officer, ACT_SUIT_AMEND);
     call.body = body;
-    const enum gz_err e = record_action_run(&x->l, &f, &call, &answer);
+    const enum gz_err e = record_edit_handle_request(&x->l, &f, &call, &answer);
     keep_words(x, e == GZ_OK ? json_member_bytes(answer, "says") : buf_bytes(&call.why));
     (void)snprintf(last_record, sizeof last_record, "%s", json_member_str(answer, "record"));
     buf_fini(&call.why);
@@ -116,7 +116,7 @@ static void an_earlier_balance_is_still_compared(void **state)
     DEFER(json_unref)
     json_t *suit = json_pack("{s:[{s:s}], s:{s:[{s:s}]}}", "notes", "no", "JJ-1", "result", "notes",
                              "principal", page_says(x, "loan/left"));
-    assert_ok(suit_compare_balances(&f, suit, &found));
+    assert_ok(suit_compare_booked_balances(&f, suit, &found));
     const json_t *balance = json_array_get(found, 0);
     assert_string_equal(json_member_str(balance, "own"), "51390.00");
     assert_string_equal(json_member_str(balance, "ours"), "51390.00");
@@ -125,10 +125,10 @@ static void an_earlier_balance_is_still_compared(void **state)
 
 static void the_codes_of_a_complaint_step_have_words(void **state)
 {
-    struct sued               *x = *state;
-    const struct recorded_step step = {BYTES_LIT("grievance"), BYTES_LIT("receive"),
-                                       BYTES_LIT("closed"), BYTES_LIT("customer")};
-    DEFER(json_unref) json_t  *words = recorded_step_labels(x->l.db, step);
+    struct sued                     *x = *state;
+    const struct workflow_step_codes step = {BYTES_LIT("grievance"), BYTES_LIT("receive"),
+                                             BYTES_LIT("closed"), BYTES_LIT("customer")};
+    DEFER(json_unref) json_t        *words = workflow_step_labels_json(x->l.db, step);
     DEFER(json_unref)
     json_t *wanted =
         json_of_quoted("{'process':'投诉','event':'登记投诉','state':'已办结','by':'客户'}");
@@ -171,21 +171,22 @@ static struct account add_reviewer(struct sued *x)
 
 /* The step is about the record that was posted last. */
 static enum gz_err answer_request(struct sued *x, const struct account *who,
-                                  enum gz_err (*step)(struct event_entry_request *))
+                                  enum gz_err (*step)(struct deadline_action_request *))
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
     DEFER(buf_fini) struct buf                       why = {0};
     struct account                                   reviewing = *who;
     reviewing.role = ROLE_REVIEWER;
-    const struct permission_request permit = account_permission_query(&reviewing, ACT_SUIT_CONFIRM);
+    const struct permission_request permit =
+        account_build_permission_request(&reviewing, ACT_SUIT_CONFIRM);
     DEFER(json_unref) json_t *said = json_pack("{s:s, s:s}", "record", last_record, "reason", "由");
     assert_ok(
         loan_deadlines_read(&x->l, &permit, id_of_loan(x->loan), day_of_text(x->today), &loan));
-    DEFER(event_entry_request_fini)
-    struct event_entry_request e = {.by = {x->l.bank, x->l.db, who, &permit, clock_now()},
-                                    .loan = &loan,
-                                    .said = said,
-                                    .why = &why};
+    DEFER(deadline_action_request_fini)
+    struct deadline_action_request e = {.context = {x->l.bank, x->l.db, who, &permit, clock_now()},
+                                        .deadlines = &loan,
+                                        .input = said,
+                                        .why = &why};
     return step(&e);
 }
 
@@ -198,32 +199,33 @@ static void a_sale_counts_once_a_second_person_agrees(void **state)
     assert_ok(post_act(x, SALE));
     assert_string_equal(page_says(x, "loan/owed/is_sold"), "");
     assert_string_equal(page_says(x, "awaits_review/0"), "债权转让");
-    assert_int_equal(answer_request(x, &x->officer, confirm_waiver), GZ_DENIED);
-    assert_ok(answer_request(x, &reviewer, reject_waiver));
+    assert_int_equal(answer_request(x, &x->officer, confirm_waiver_or_status_change), GZ_DENIED);
+    assert_ok(answer_request(x, &reviewer, reject_waiver_or_status_change));
     assert_string_equal(page_says(x, "loan/owed/is_sold"), "");
     assert_string_equal(page_says(x, "awaits_review/0"), "");
 
     assert_ok(post_act(
         x, "{" STATUS "'status':'债权转让','buyer':'青山资产公司','notified_on':'2025-03-12'}"));
-    assert_ok(answer_request(x, &reviewer, confirm_waiver));
+    assert_ok(answer_request(x, &reviewer, confirm_waiver_or_status_change));
     assert_string_equal(page_says(x, "loan/owed/is_sold"), "true");
     assert_string_equal(page_says(x, "loan/owed/buyer"), "青山资产公司");
     assert_string_equal(page_says(x, "loan/owed/notified_on"), "2025-03-12");
-    assert_int_equal(answer_request(x, &reviewer, confirm_waiver), GZ_CONFLICT);
-    assert_int_equal(answer_request(x, &x->officer, revoke_event), GZ_CONFLICT);
+    assert_int_equal(answer_request(x, &reviewer, confirm_waiver_or_status_change), GZ_CONFLICT);
+    assert_int_equal(answer_request(x, &x->officer, revoke_manual_loan_event), GZ_CONFLICT);
 }
 
 /* Returns what the reviewer's page says of the request that was posted last. */
 static const char *review_says(struct sued *x, const struct account *who)
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
-    const struct permission_request permit = account_permission_query(who, ACT_SUIT_CONFIRM);
+    const struct permission_request                  permit =
+        account_build_permission_request(who, ACT_SUIT_CONFIRM);
     assert_ok(
         loan_deadlines_read(&x->l, &permit, id_of_loan(x->loan), day_of_text(x->today), &loan));
     DEFER(json_unref)
     json_t *shown =
         deadline_waiver_json(x->l.db, &(struct deadline_action_context){.loan = &loan, .who = who},
-                             loan_deadlines_entry(&loan, last_record));
+                             loan_deadlines_find_manual_entry(&loan, last_record));
     assert_null(json_path_get(shown, "entry/misfit"));
     keep_words(x, json_member_bytes(json_object_get(shown, "entry"), "says"));
     return x->why;
@@ -235,12 +237,12 @@ static void a_sale_from_the_released_form_needs_no_buyer(void **state)
     const struct account reviewer = add_reviewer(x);
     assert_ok(post_act(x, "{" STATUS "'status':'债权转让','party.name':'青山资产公司'}"));
     assert_string_equal(review_says(x, &reviewer), "受让人 青山资产公司");
-    assert_ok(answer_request(x, &reviewer, reject_waiver));
+    assert_ok(answer_request(x, &reviewer, reject_waiver_or_status_change));
 
     assert_ok(post_act(x, "{" STATUS "'status':'债权转让'}"));
     assert_string_equal(page_says(x, "loan/owed/is_sold"), "");
     assert_string_equal(review_says(x, &reviewer), "未写明受让人");
-    assert_ok(answer_request(x, &reviewer, confirm_waiver));
+    assert_ok(answer_request(x, &reviewer, confirm_waiver_or_status_change));
     assert_string_equal(page_says(x, "loan/owed/is_sold"), "true");
     assert_string_equal(page_says(x, "loan/owed/buyer"), "");
 
@@ -262,9 +264,9 @@ static void no_clerk_writes_a_loan_off_alone(void **state)
                      GZ_MALFORMED);
     assert_ok(post_act(x, "{" STATUS "'status':'核销 '}"));
     assert_string_equal(page_says(x, "loan/owed/is_written_off"), "");
-    assert_ok(answer_request(x, &x->officer, revoke_event));
+    assert_ok(answer_request(x, &x->officer, revoke_manual_loan_event));
     assert_ok(post_act(x, "{" STATUS "'status':'核销'}"));
-    assert_ok(answer_request(x, &reviewer, confirm_waiver));
+    assert_ok(answer_request(x, &reviewer, confirm_waiver_or_status_change));
     assert_string_equal(page_says(x, "loan/owed/is_written_off"), "true");
     assert_ok(post_act(x, SALE));
     assert_int_equal(post_act(x, SALE), GZ_CONFLICT);
@@ -293,20 +295,23 @@ static size_t count_reviews_of(struct sued *x, const struct account *who)
 {
     DEFER(deadline_cache_free) struct deadline_cache   *days = NULL;
     DEFER(suit_list_cache_free) struct suit_list_cache *suits = NULL;
-    const struct permission_request permit = account_permission_query(who, ACT_SUIT_LIST);
+    const struct permission_request permit = account_build_permission_request(who, ACT_SUIT_LIST);
     DEFER(todo_list_fini)
-    struct todo_list       list = {.who = who,
-                                   .today = date_in_beijing(clock_now()),
-                                   .roster.at = {x->l.bank, x->l.db, permit.house}};
-    struct screening_round round;
-    size_t                 n = 0;
-    assert_ok(loans_screen_next_batch(&x->l, settings_hashes_of(x->l.settings), &round));
+    struct todo_list list = {
+        .viewer = who,
+        .today = date_in_beijing(clock_now()),
+        .assignees.context = {x->l.bank, x->l.db, permit.head_branch},
+    };
+    struct loan_screening_run_result round;
+    size_t                           n = 0;
+    assert_ok(
+        screen_next_batch_of_loans(&x->l, screening_settings_hashes_of(x->l.settings), &round));
     assert_ok(deadline_cache_new(x->l.bank, &days));
     assert_ok(suit_list_cache_new(x->l.bank, &suits));
     assert_ok(
         todo_list_read(&list, suits, days, &(struct permission_request){.act = ACT_SUIT_LIST}));
     for (size_t i = 0; i < todo_list_size(&list); i++) {
-        const struct todo *d = todo_list_at(&list, i);
+        const struct todo_item *d = todo_list_at(&list, i);
         n += d->is_mine && strcmp(d->code, "status_review") == 0;
     }
     return n;
@@ -320,7 +325,7 @@ static void a_sale_waits_on_the_reviewer_s_page_of_today(void **state)
     assert_ok(post_act(x, SALE));
     assert_int_equal(count_reviews_of(x, &reviewer), 1);
     assert_int_equal(count_reviews_of(x, &x->officer), 0);
-    assert_ok(answer_request(x, &reviewer, reject_waiver));
+    assert_ok(answer_request(x, &reviewer, reject_waiver_or_status_change));
     assert_int_equal(count_reviews_of(x, &reviewer), 0);
 }
 

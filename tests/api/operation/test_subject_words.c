@@ -1,14 +1,14 @@
-#include "api/operation/subject_label.h"
+#include "api/operation/alarm_subject_label.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "api/operation/indicator_text.h"
+#include "api/operation/monitoring_indicator_text.h"
 #include "check.h"
-#include "compliance/metric_rule.h"
+#include "compliance/metric_alarm_thresholds.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
-#include "litigation/deadline/deadline_code.h"
+#include "litigation/deadline/deadline_types.h"
 
 static void assert_words(const char *key, const char *wanted)
 {
@@ -20,7 +20,7 @@ static void keys_get_names_and_other_subjects_stay(void **state)
 {
     (void)state;
     for (enum deadline_code code = 0; code < LAST_DAY_CODES; code++)
-        assert_words(deadline_wording(code)->code, deadline_wording(code)->kind);
+        assert_words(deadline_wording(code)->api_name, deadline_wording(code)->label);
     assert_words("witness:folder", "见证进程：数据目录");
     assert_words("reminders:mail_to/2", "待办提醒：收件邮箱 2");
     assert_words("court.sd:8443/log", "court.sd:8443/log");
@@ -32,7 +32,7 @@ static void an_indicator_names_its_label(void **state)
 {
     char key[128];
     (void)state;
-    (void)snprintf(key, sizeof key, "%s:seal_roots", metric_row_of(METRIC_EXPIRES)->name);
+    (void)snprintf(key, sizeof key, "%s:seal_roots", metric_definition_of(METRIC_EXPIRES)->name);
     DEFER(json_unref) json_t *seen = json_pack("{s:{s:i, s:s}}", key, "last", 60, "level", "none");
     DEFER(json_unref) json_t *rows = indicator_rows_json(seen);
     assert_non_null(strstr(json_member_str(json_array_get(rows, 0), "name"), "：印章根证书"));

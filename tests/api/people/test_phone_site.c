@@ -1,11 +1,11 @@
 /* Who signs in at the phone's pages: by identity number, which is kept as a hash alone, and nobody
  * of the staff; nor the reverse. */
-#include "api/people/phone_site.h"
+#include "api/people/customer_app_routes.h"
 
-#include "api/people/phone_operations.h"
-#include "api/command_request.h"
+#include "api/people/customer_app_handlers.h"
+#include "api/socket_command_helpers.h"
 #include "app/bank_fixture.h"
-#include "app/people/log_in.h"
+#include "app/people/password_check.h"
 #include "app/record/lookup_hash.h"
 #include "host/json_ref.h"
 
@@ -13,9 +13,9 @@
 #define PASSWORD "a long password"
 
 struct world {
-    struct bank_fixture       f;
-    struct phone_site         site;
-    struct page_authenticator people;
+    struct bank_fixture         f;
+    struct customer_app_context site;
+    struct page_authenticator   people;
 };
 
 static void add_account(struct world *w, const char *name, enum role role)
@@ -41,8 +41,8 @@ static int set_up(void **state)
     char          name[ACCOUNT_NAME_MAX + 1];
     fixture_init(&w->f);
     fixture_open_pool(&w->f);
-    phone_site_init(&w->site, &w->f.bank);
-    w->people = phone_site_authenticator(&w->site);
+    customer_app_context_init(&w->site, &w->f.bank);
+    w->people = customer_app_authenticator(&w->site);
     name_of(w, NUMBER, name);
     add_account(w, name, ROLE_BORROWER);
     *state = w;
@@ -68,7 +68,7 @@ static enum gz_err sign_in(struct world *w, const char *number, const char *pass
     assert_true((e == GZ_OK) == (why.n == 0)); /* a refusal says why */
     struct page_call call = {0};
     if (e == GZ_OK) {
-        assert_ok(w->people.get(w->people.ctx, who.id, &call));
+        assert_ok(w->people.load_account(w->people.ctx, who.id, &call));
         who = call.who;
     }
     return e;
@@ -102,23 +102,25 @@ static void staff_and_borrowers_are_apart(void **state)
     name_of(w, NUMBER, name);
     DEFER(json_unref)
     json_t *request = json_pack("{s:s, s:s}", "user", name, "password", PASSWORD);
-    assert_err(request_log_in(w->f.db, request, (struct time){.s = 100}, &who, &why), GZ_DENIED);
+    assert_err(command_authenticate_user(w->f.db, request, (struct time){.s = 100}, &who, &why),
+               GZ_DENIED);
     name_of(w, "379999199005062723", name);
     add_account(w, name, ROLE_OFFICER);
     assert_err(sign_in(w, "379999199005062723", PASSWORD, 100), GZ_DENIED);
     assert_ok(account_get(w->f.db, bytes_str(name), &who));
-    assert_err(w->people.get(w->people.ctx, who.id, &(struct page_call){0}), GZ_MISSING);
+    assert_err(w->people.load_account(w->people.ctx, who.id, &(struct page_call){0}), GZ_MISSING);
 }
 
 static void an_unnamed_identity_check_opens_only_for_a_sole_defendant(void **state)
 {
-    DEFER(json_unref) json_t *item = json_pack("{ss}", "kind", "check");
-    DEFER(json_unref) json_t *suit = json_pack("{s[{}]}", "defendants");
-    const struct phone_suit   p = {.served.suit = suit, .me.id_number = BYTES_LIT(NUMBER)};
+    DEFER(json_unref) json_t            *item = json_pack("{ss}", "kind", "check");
+    DEFER(json_unref) json_t            *suit = json_pack("{s[{}]}", "defendants");
+    const struct customer_loan_with_suit p = {.served.suit = suit,
+                                              .customer.id_number = BYTES_LIT(NUMBER)};
     (void)state;
-    assert_false(phone_is_others_id_document(&p, item));
+    assert_false(evidence_is_others_id_document(&p, item));
     json_array_append_new(json_object_get(suit, "defendants"), json_object());
-    assert_true(phone_is_others_id_document(&p, item));
+    assert_true(evidence_is_others_id_document(&p, item));
 }
 
 int main(void)

@@ -1,5 +1,5 @@
 /* The socket for robots of another user takes what robots say, and nothing that people may say. */
-#include "api/robot/robot_route.h"
+#include "api/robot/robot_control_commands.h"
 
 #include <stdio.h>
 
@@ -10,7 +10,7 @@ static void assert_refused(struct robot_route_context *site, const char *act, bo
     struct http_reply         reply = {0};
     const struct http_request r = {
         .method = "POST", .path = BYTES_LIT("/control/robots"), .body = bytes_str(act)};
-    const enum gz_err e = robot_handle_robot_socket(site, &r, &reply);
+    const enum gz_err e = robot_handle_robot_socket_request(site, &r, &reply);
     assert_int_equal(e == GZ_DENIED || reply.status == 403, is_refused);
     buf_fini(&reply.body);
 }
@@ -22,7 +22,7 @@ static void only_robots_are_heard(void **state)
     struct robot_route_context                     site = {0};
     (void)state;
     assert_ok(flow_library_open("/nowhere", &flows, &why)); /* the program's own */
-    site.office.flows = flows;
+    site.office.scripts = flows;
     static const char *const of_people[] = {"account", "permission", "collect", "list",
                                             "stop",    "again",      "reply",   "file"};
     for (size_t i = 0; i < COUNT_OF(of_people); i++) {

@@ -16,8 +16,8 @@ static const char participants[] =
     "{'role':'defendant','id_number':'4','name':'乙'}]";
 
 struct sample {
-    json_t               *status, *roll;
-    struct court_progress course;
+    json_t                    *status, *roll;
+    struct court_case_progress course;
 };
 static inline void sample_fini(struct sample *s)
 {
@@ -33,7 +33,7 @@ static inline struct sample sample_in(const char *state, const char *steps)
         json_sprintf("{'state':'%s','docket':[%.*s]}", state, (int)strlen(steps) - 1, steps);
     struct sample s = {.status = read_quoted(json_string_value(text)),
                        .roll = read_quoted(participants)};
-    assert_int_equal(filing_status_progress(s.status, s.roll, &s.course), GZ_OK);
+    assert_int_equal(filing_status_decode_case_progress(s.status, s.roll, &s.course), GZ_OK);
     return s;
 }
 

@@ -1,11 +1,11 @@
 /* Appeals: who may appeal until when, when the file is due at the higher court, and what a
  * withdrawal changes. 2027-01-31 is a working Sunday, and the Spring Festival ends on 02-13. */
-#include "compliance/party_step.h"
+#include "compliance/defendant_state_machine.h"
 #include "docket_sample.h"
 #include "litigation/case/appeal_right.h"
 #include "litigation/case/appeal_status.h"
-#include "litigation/case/jurisdiction.h"
-#include "litigation/case/party_stage.h"
+#include "litigation/case/jurisdiction_dispute_status.h"
+#include "litigation/case/defendant_case_stage.h"
 #include "litigation/loan_event.h"
 
 #define NEXT_YEAR(day, code, more)                                                                 \
@@ -32,7 +32,7 @@ static void assert_right(const char *steps, const char *wanted)
         return;
     }
     (void)snprintf(found, sizeof found, "%s %s", appeal_target_name(r.target),
-                   day_text(r.last_day).text);
+                   iso_date_text_of(r.last_day).text);
     assert_string_equal(found, wanted);
 }
 
@@ -61,33 +61,34 @@ static void some_decisions_allow_no_appeal(void **state)
     assert_right(RULED STEP("03-04", "appeal", TO(4)) STEP("04-01", "appeal_decision", ""), "二审");
 }
 
-static struct party_paper appeal_at(const char *time, struct defendant *d)
+static struct defendant_document appeal_at(const char *time, struct defendant *d)
 {
     DEFER(sample_fini) struct sample s = sample_in("accepted", JUDGED);
-    struct party_effects             effects = {0};
-    const struct party_event         e = {PARTY_APPEAL, .by = {time_at(time), .role = ROLE_PARTY},
+    struct defendant_effects         effects = {0};
+    const struct defendant_event     e = {PARTY_APPEAL, .by = {time_at(time), .role = ROLE_PARTY},
                                           .appeal_by = appeal_right_of(&s.course, 3).last_day};
     *d = (struct defendant){.state = DEFENDANT_CLOSED};
-    assert_int_equal(party_step(d, &e, &effects), STEP_ACCEPTED);
-    return d->papers[0];
+    assert_int_equal(defendant_handle_event(d, &e, &effects), STEP_ACCEPTED);
+    return d->documents[0];
 }
 
 static void a_late_appeal_waits_for_the_judge(void **state)
 {
-    static struct defendant d;
-    struct party_effects    effects = {0};
+    static struct defendant  d;
+    struct defendant_effects effects = {0};
     (void)state;
-    const struct party_paper timely = appeal_at("2027-01-05T23:59:59+08:00", &d);
+    const struct defendant_document timely = appeal_at("2027-01-05T23:59:59+08:00", &d);
     assert_true(!timely.is_late && timely.is_sent);
-    const struct party_paper late = appeal_at("2027-01-06T00:00:00+08:00", &d);
-    assert_true(late.is_late && !late.is_sent && !party_paper_awaits_forwarding(&late));
-    struct party_event e = {PARTY_ADMIT, .by = {d.last, .role = ROLE_JUDGE}, .paper = 1};
-    assert_int_equal(party_step(&d, &e, &effects), STEP_ACCEPTED);
-    assert_false(d.papers[0].is_sent);
+    const struct defendant_document late = appeal_at("2027-01-06T00:00:00+08:00", &d);
+    assert_true(late.is_late && !late.is_sent && !defendant_document_awaits_forwarding(&late));
+    struct defendant_event e = {PARTY_ADMIT, .by = {d.last_event_at, .role = ROLE_JUDGE},
+                                .document_number = 1};
+    assert_int_equal(defendant_handle_event(&d, &e, &effects), STEP_ACCEPTED);
+    assert_false(d.documents[0].is_sent);
     e.is_granted = true;
-    assert_int_equal(party_step(&d, &e, &effects), STEP_ACCEPTED);
-    assert_true(d.papers[0].is_sent);
-    assert_int_equal(party_step(&d, &e, &effects), STEP_SENT);
+    assert_int_equal(defendant_handle_event(&d, &e, &effects), STEP_ACCEPTED);
+    assert_true(d.documents[0].is_sent);
+    assert_int_equal(defendant_handle_event(&d, &e, &effects), STEP_SENT);
 }
 
 /* `wanted` is the stage, and the last day for sending up if it is known. */
@@ -97,7 +98,7 @@ static void assert_stands(const char *steps, const char *wanted)
     const struct appeal_status       at = appeal_status_of(&s.course);
     char                             found[64];
     (void)snprintf(found, sizeof found, "%s%s%s", appeal_stage_name(at.stage),
-                   at.send_by.date.year == 0 ? "" : " ", day_text(at.send_by.date).text);
+                   at.send_by.date.year == 0 ? "" : " ", iso_date_text_of(at.send_by.date).text);
     assert_string_equal(found, wanted);
 }
 
@@ -108,8 +109,9 @@ static void the_file_is_due_five_days_after_the_last_response(void **state)
 #define BANKS         JUDGED         NEXT_YEAR("01-04", "appeal", TO(1)) BANKS_SERVED
     DEFER(sample_fini) struct sample s = sample_in("accepted", ON_BANK);
     (void)state;
-    assert_string_equal(day_text(appeal_party_of(&s.course, 1).answer_by).text, "2027-01-31");
-    assert_null(appeal_party_of(&s.course, 4).responds_to);
+    assert_string_equal(iso_date_text_of(appeal_status_of_party(&s.course, 1).answer_by).text,
+                        "2027-01-31");
+    assert_null(appeal_status_of_party(&s.course, 4).responds_to);
     assert_stands(JUDGED, "none");
     assert_stands(APPEALED, "lodged");
     assert_stands(ON_BANK, "lodged 2027-02-14");
@@ -128,7 +130,7 @@ static void the_file_is_due_five_days_after_the_last_response(void **state)
 static bool is_open_above(const char *steps)
 {
     DEFER(sample_fini) struct sample s = sample_in("accepted", steps);
-    return appeal_find_referral_entry(&s.course.docket) != NULL;
+    return appeal_find_referral_to_higher_court(&s.course.docket) != NULL;
 }
 
 static void only_sending_up_opens_the_case(void **state)
@@ -163,14 +165,15 @@ static void an_appeal_against_the_judgment_begins_a_new_round(void **state)
     assert_stands(LATER STEP("12-22", "appeal", TO(3)), "lodged");
 }
 
-static void assert_force(const char *steps, enum party_stage stage, const char *on)
+static void assert_force(const char *steps, enum defendant_case_stage stage, const char *on)
 {
     DEFER(sample_fini) struct sample s = sample_in("accepted", steps);
-    struct party_status              his;
-    assert_ok(party_status_on(&s.course, (struct person_party_numbers){1 << 3, 2},
-                              (struct date){2027, 3, 1}, &his));
-    assert_string_equal(party_stage_name(his.stage), party_stage_name(stage));
-    assert_string_equal(day_text(court_progress_finality(&s.course).on).text, on);
+    struct defendant_case_status     his;
+    assert_ok(defendant_case_status_on(&s.course, (struct defendant_participant_numbers){1 << 3, 2},
+                                       (struct date){2027, 3, 1}, &his));
+    assert_string_equal(defendant_case_stage_name(his.stage), defendant_case_stage_name(stage));
+    assert_string_equal(iso_date_text_of(court_case_decision_finality(&s.course).effective_on).text,
+                        on);
 }
 
 static void the_judgment_takes_effect_once_every_appeal_is_withdrawn(void **state)
@@ -184,7 +187,7 @@ static void the_judgment_takes_effect_once_every_appeal_is_withdrawn(void **stat
     assert_force(APPEALED WITHDRAWN("01-04", 3), PARTY_PAST_APPEAL, "2027-01-06");
     assert_force(BOTH WITHDRAWN("02-01", 3), PARTY_APPEALED, "");
     assert_force(BOTH WITHDRAWN("02-01", 3) WITHDRAWN("02-03", 4), PARTY_PAST_APPEAL, "2027-02-03");
-    assert_int_equal(jurisdiction_status_on(&s.course, (struct date){2026, 3, 20}).stage,
+    assert_int_equal(jurisdiction_dispute_status_on(&s.course, (struct date){2026, 3, 20}).stage,
                      JURISDICTION_SETTLED);
 }
 

@@ -1,14 +1,14 @@
 /* What the court makes of a docket: the day of force, what is late, what stands twice, what is
  * struck, and what a person may enter. March 2026 has no holiday; 4 to 6 April are rest days. */
-#include "app/court/docket_duplicate.h"
-#include "app/court/desk/docket_form.h"
-#include "app/court/request_lateness.h"
-#include "app/docket.h"
-#include "app/docket_roster.h"
+#include "app/court/docket_duplicate_detection.h"
+#include "app/court/desk/docket_entry_form.h"
+#include "app/court/late_filing_warning.h"
+#include "app/docket_decoding.h"
+#include "app/case_participant_roster.h"
 #include "docket_sample.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
-#include "litigation/remand.h"
+#include "litigation/remand_for_retrial.h"
 
 #define JUDGED BEGUN STEP("03-02", "decision", ",'result':'judgment','days':10")
 
@@ -16,16 +16,16 @@
 #define TWO_SERVED         SERVED("03-03", 1) SERVED("03-04", 3)
 #define ALL_SERVED         TWO_SERVED SERVED("03-06", 4)
 
-static void assert_force(const char *steps, enum finality_stage stage, const char *on,
+static void assert_force(const char *steps, enum decision_finality_stage stage, const char *on,
                          const char *until)
 {
     DEFER(sample_fini) struct sample s = sample_in("accepted", steps);
-    const struct case_finality       f = court_progress_finality(&s.course);
+    const struct decision_finality   f = court_case_decision_finality(&s.course);
     char                             day[DATE_TEXT_SIZE];
     assert_int_equal(f.stage, stage);
     if (on == NULL) return;
-    assert_string_equal(date_encode(f.on, day), on);
-    assert_string_equal(f.until.year == 0 ? "" : date_encode(f.until, day), until);
+    assert_string_equal(date_encode(f.effective_on, day), on);
+    assert_string_equal(f.pay_by.year == 0 ? "" : date_encode(f.pay_by, day), until);
 }
 
 static void a_judgment_is_in_force_after_the_last_day_of_the_last_party(void **state)
@@ -82,11 +82,11 @@ static void a_remand_leaves_the_case_undecided(void **state)
                  FINALITY_CONFIRMED, "2026-09-21", "");
     DEFER(sample_fini) struct sample s = sample_in("concluded", REMANDED);
     assert_int_equal(s.course.state, COURT_ACCEPTED);
-    assert_null(docket_decision_of(&s.course.docket).entry);
-    assert_non_null(court_progress_filing_obstacle(&s.course, "enforcement"));
-    assert_non_null(court_progress_filing_obstacle(&s.course, "appeal"));
-    assert_non_null(docket_form_obstacle(docket_form_of("effective"), &s.course));
-    assert_null(docket_form_obstacle(docket_form_of("final_served"), &s.course));
+    assert_null(docket_find_current_decision(&s.course.docket).newest_entry);
+    assert_non_null(court_case_why_filing_is_barred(&s.course, "enforcement"));
+    assert_non_null(court_case_why_filing_is_barred(&s.course, "appeal"));
+    assert_non_null(docket_form_blocking_reason(docket_form_for_code("effective"), &s.course));
+    assert_null(docket_form_blocking_reason(docket_form_for_code("final_served"), &s.course));
 }
 
 /* The case system may report a service before the ruling that was served. */
@@ -100,8 +100,9 @@ static void a_remand_is_served_by_date(void **state)
                                        STEP("06-01", "appeal_decision", ",'result':'remanded'")
                                            STEP("05-02", "final_served", TO(3)));
     const struct docket *d = &s.course.docket;
-    assert_non_null(remand_service_on_party(d, remand_newest_in_docket(d).entry, 1));
-    assert_null(remand_service_on_party(d, remand_newest_in_docket(d).entry, 3));
+    assert_non_null(
+        remand_find_service_on_party(d, remand_find_newest_in_docket(d).remand_entry, 1));
+    assert_null(remand_find_service_on_party(d, remand_find_newest_in_docket(d).remand_entry, 3));
 }
 
 #define ORDERED(day, days) STEP(day, "operative", ",'days':" #days)
@@ -188,8 +189,8 @@ static const char *court_stage(const char *state, const char *steps)
 {
     DEFER(sample_fini) struct sample s = sample_in(state, steps);
     struct case_status               standing;
-    assert_ok(case_status_on(&(struct case_status_input){.course = &s.course},
-                             (struct date){2026, 4, 1}, &standing));
+    assert_ok(case_status_compute_for_day(&(struct case_status_input){.court_record = &s.course},
+                                          (struct date){2026, 4, 1}, &standing));
     return suit_stage_wording(standing.stage).label;
 }
 
@@ -220,13 +221,13 @@ static void the_court_sees_each_stage_of_its_docket(void **state)
     for (size_t i = 0; i < COUNT_OF(rows); i++)
         assert_string_equal(court_stage(rows[i][0], rows[i][1]), rows[i][2]);
     for (enum suit_stage s = 0; s < SUIT_STAGES_N; s++)
-        assert_int_equal(strcmp(suit_stage_wording(s).tone, "ok") == 0, s == STAGE_PAID);
+        assert_int_equal(strcmp(suit_stage_wording(s).colour_class, "ok") == 0, s == STAGE_PAID);
 }
 
 static bool can_be_meant(const char *kind, const char *state, const char *steps)
 {
     DEFER(sample_fini) struct sample s = sample_in(state, steps);
-    return court_progress_filing_obstacle(&s.course, kind) == NULL;
+    return court_case_why_filing_is_barred(&s.course, kind) == NULL;
 }
 
 static void a_filing_is_too_late_only_where_it_cannot_be_meant(void **state)
@@ -257,7 +258,7 @@ static void assert_late(const char *kind, const char *steps, const char *came, c
     strcpy(request.kind, kind);
     DEFER(filing_content_fini) struct filing_content filed = {0};
     assert_ok(filing_content_decode(line, &filed));
-    DEFER(json_unref) json_t *late = request_lateness_warning(&s.course, &request, &filed);
+    DEFER(json_unref) json_t *late = late_filing_warning_json(&s.course, &request, &filed);
     assert_string_equal(late == NULL ? "" : json_string_value(late), says);
 }
 
@@ -285,12 +286,12 @@ static bool is_told_double(const char *steps, const char *code, const char *when
     DEFER(json_unref) json_t        *members = read_quoted(more);
     DEFER(docket_fini) struct docket docket = {0};
     assert_ok(docket_decode(s.status, &docket));
-    return NULL !=
-           docket_manual_duplicate_of(&docket, &(struct docket_draft){.by = BY_CASE_SYSTEM,
-                                                                      .code = code,
-                                                                      .at = time_at(AT("12-01")),
-                                                                      .when = when,
-                                                                      .more = members});
+    return NULL != docket_find_duplicate_manual_entry(
+                       &docket, &(struct docket_entry_draft){.by = BY_CASE_SYSTEM,
+                                                             .code = code,
+                                                             .at = time_at(AT("12-01")),
+                                                             .when = when,
+                                                             .extra_fields = members});
 }
 
 static void a_told_step_is_a_double_only_where_it_says_nothing_new(void **state)
@@ -320,10 +321,10 @@ static void assert_typed(const char *code, const char *typed, const char *refusa
 {
     DEFER(sample_fini)
     struct sample s = sample_in("accepted", JUDGED STEP("03-03", "preserved", ",'thing':'2'"));
-    DEFER(json_unref) json_t     *said = read_quoted(typed), *members = NULL;
-    DEFER(buf_fini) struct buf    why = {0};
-    const struct docket_form_case c = {&s.course, s.roll, {2026, 3, 10}};
-    assert_int_equal(docket_form_read(docket_form_of(code), &c, said, &members, &why),
+    DEFER(json_unref) json_t             *said = read_quoted(typed), *members = NULL;
+    DEFER(buf_fini) struct buf            why = {0};
+    const struct docket_form_case_context c = {&s.course, s.roll, {2026, 3, 10}};
+    assert_int_equal(docket_form_parse_input(docket_form_for_code(code), &c, said, &members, &why),
                      refusal[0] == 0 ? GZ_OK : GZ_MALFORMED);
     assert_true(refusal[0] == 0 || bytes_starts(buf_bytes(&why), bytes_str(refusal)));
 }

@@ -1,5 +1,5 @@
 /* What an event of the case system adds to its entry of the docket. */
-#include "app/court/case_event_fields.h"
+#include "app/court/case_event_to_docket.h"
 
 #include <stdlib.h>
 

@@ -1,6 +1,6 @@
 /* When the bank delivers a sued loan's records, for dockets whose news is late, repeated or
  * struck. Each suit's last delivery was on 2 March at 10:00. */
-#include "litigation/case/delivery_schedule.h"
+#include "litigation/case/loan_record_delivery_schedule.h"
 
 #include "docket_sample.h"
 
@@ -17,17 +17,17 @@ static int64_t seconds_at(const char *day_and_time)
     return time_at(text).s;
 }
 
-static struct delivery_schedule_input usual_facts(void)
+static struct loan_record_delivery_input usual_facts(void)
 {
-    return (struct delivery_schedule_input){.now_s = seconds_at("03-05T12:00"),
-                                            .filed_s = seconds_at("01-05T09:00"),
-                                            .delivered_s = seconds_at("03-02T10:00")};
+    return (struct loan_record_delivery_input){.now_s = seconds_at("03-05T12:00"),
+                                               .suit_filed_at_s = seconds_at("01-05T09:00"),
+                                               .last_delivered_at_s = seconds_at("03-02T10:00")};
 }
 
-static int64_t due_in(const char *state, const char *steps, struct delivery_schedule_input facts)
+static int64_t due_in(const char *state, const char *steps, struct loan_record_delivery_input facts)
 {
     DEFER(sample_fini) struct sample s = sample_in(state, steps);
-    return delivery_next_due_time_s(&s.course, &facts);
+    return loan_record_delivery_due_time_s(&s.course, &facts);
 }
 
 static void assert_due(const char *steps, const char *wanted)
@@ -38,14 +38,14 @@ static void assert_due(const char *steps, const char *wanted)
 
 static void a_receipt_and_a_counted_record_are_delivered_at_once(void **state)
 {
-    struct delivery_schedule_input first = usual_facts(), news = first, again = first;
+    struct loan_record_delivery_input first = usual_facts(), news = first, again = first;
     (void)state;
-    first.delivered_s = 0;
-    news.has_news = true;
-    again.filed_s = seconds_at("03-04T08:00");
+    first.last_delivered_at_s = 0;
+    news.has_new_records = true;
+    again.suit_filed_at_s = seconds_at("03-04T08:00");
     assert_int_equal(due_in("received", BEGUN, first), first.now_s);
     assert_int_equal(due_in("supplement_due", BEGUN, news), news.now_s);
-    assert_int_equal(due_in("accepted", BEGUN, again), again.filed_s);
+    assert_int_equal(due_in("accepted", BEGUN, again), again.suit_filed_at_s);
     assert_due(BEGUN, WEEK_LATER);
 }
 
@@ -75,19 +75,19 @@ static void a_court_that_reports_missing_entries_gets_one_delivery(void **state)
 
 static void a_delivery_that_lacked_a_damaged_record_is_repeated_daily(void **state)
 {
-    struct delivery_schedule_input damaged = usual_facts();
+    struct loan_record_delivery_input damaged = usual_facts();
     (void)state;
-    damaged.has_gap = true;
+    damaged.omitted_damaged_record = true;
     assert_int_equal(due_in("accepted", BEGUN, damaged), seconds_at("03-03T10:00"));
 }
 
 static void a_decision_ends_the_deliveries_until_it_is_undone(void **state)
 {
-    static const char *const       ends[] = {"concluded", "returned", "refused", "withdrawn",
-                                             "deemed_withdrawn"};
-    struct delivery_schedule_input news = usual_facts();
+    static const char *const          ends[] = {"concluded", "returned", "refused", "withdrawn",
+                                                "deemed_withdrawn"};
+    struct loan_record_delivery_input news = usual_facts();
     (void)state;
-    news.has_news = true;
+    news.has_new_records = true;
     for (size_t i = 0; i < COUNT_OF(ends); i++)
         assert_int_equal(due_in(ends[i], BEGUN, news), DELIVERY_NEVER);
     assert_due(BEGUN JUDGMENT, NULL);
@@ -102,9 +102,9 @@ static void a_decision_ends_the_deliveries_until_it_is_undone(void **state)
 static void retries_slow_down_to_half_an_hour(void **state)
 {
     (void)state;
-    assert_int_equal(delivery_retry_time_s(1000, 1000), 1002);
-    assert_int_equal(delivery_retry_time_s(1000, 1060), 1120);
-    assert_int_equal(delivery_retry_time_s(1000, 90000), 91800);
+    assert_int_equal(loan_record_delivery_retry_time_s(1000, 1000), 1002);
+    assert_int_equal(loan_record_delivery_retry_time_s(1000, 1060), 1120);
+    assert_int_equal(loan_record_delivery_retry_time_s(1000, 90000), 91800);
 }
 
 int main(void)

@@ -1,10 +1,10 @@
 /* Rulings: which challenge they end, whom they have reached, who may appeal until when, and what
  * follows for the case. March 2026 has no holiday. */
-#include "app/court/desk/findings.h"
+#include "app/court/desk/judicial_findings.h"
 #include "docket_sample.h"
-#include "litigation/case/attendance.h"
-#include "litigation/case/jurisdiction.h"
-#include "litigation/case/served_ruling.h"
+#include "litigation/case/hearing_attendance.h"
+#include "litigation/case/jurisdiction_dispute_status.h"
+#include "litigation/case/ruling_status_for_party.h"
 #include "litigation/loan_event.h"
 
 #define PDF(name)          ",'files':[{'slot':'ruling','sm3':'" name "'}]"
@@ -27,7 +27,7 @@ static void assert_pending(const char *steps, const char *wanted)
     char                             places[8] = "";
     DOCKET_EACH(e, &s.course.docket)
         if (e->code == DOCKET_JURISDICTION_OBJECTION &&
-            jurisdiction_awaits_ruling(&s.course, jurisdiction_challenge_of(e)))
+            jurisdiction_challenge_awaits_ruling(&s.course, jurisdiction_challenge_from_entry(e)))
             places[strlen(places)] = (char)('0' + e->party);
     assert_string_equal(places, wanted);
 }
@@ -57,11 +57,12 @@ static void assert_reads_in(const char *state, const char *steps, int place, con
     DEFER(sample_fini) struct sample s = sample_in(state, steps);
     DEFER(buf_fini) struct buf       read = {0};
     DOCKET_EACH(e, &s.course.docket) {
-        const struct served_ruling r = served_ruling_of(&s.course, e, place);
-        if (r.has_reached)
-            assert_ok(buf_addf(&read, "%s%s %s %s %s", read.n == 0 ? "" : "; ",
-                               ruling_kind_name(r.kind), e->result_name, r.paper,
-                               r.appeal_by.year == 0 ? "none" : day_text(r.appeal_by).text + 5));
+        const struct party_ruling_status r = ruling_status_for_party(&s.course, e, place);
+        if (r.is_visible_to_party)
+            assert_ok(
+                buf_addf(&read, "%s%s %s %s %s", read.n == 0 ? "" : "; ", ruling_kind_name(r.kind),
+                         e->result_name, r.pdf_hash,
+                         r.appeal_by.year == 0 ? "none" : iso_date_text_of(r.appeal_by).text + 5));
     }
     assert_ok(buf_add_byte(&read, 0));
     assert_string_equal((const char *)read.p, wanted);
@@ -134,10 +135,11 @@ static void other_rulings_have_their_own_service_and_appeal(void **state)
                  "");
 }
 
-static void assert_stage(const char *steps, int day, enum jurisdiction_stage wanted)
+static void assert_stage(const char *steps, int day, enum jurisdiction_dispute_stage wanted)
 {
     DEFER(sample_fini) struct sample s = sample_in("accepted", steps);
-    assert_int_equal(jurisdiction_status_on(&s.course, (struct date){2026, 3, day}).stage, wanted);
+    assert_int_equal(jurisdiction_dispute_status_on(&s.course, (struct date){2026, 3, day}).stage,
+                     wanted);
 }
 
 #define APPEALED MOVED ALL_HANDED STEP("03-09", "appeal", TO(1))
@@ -156,20 +158,20 @@ static void a_transfer_waits_until_the_ruling_has_taken_effect(void **state)
     assert_stage(MOVED ALL_HANDED STEP("02-01", "accepted", ",'result':'small'"), 6,
                  JURISDICTION_TO_TRANSFER);
     assert_stage(MOVED ALL_HANDED STEP("03-17", "transferred", ""), 17, JURISDICTION_SETTLED);
-    assert_stage(SENT_OUTSIDE, 17, JURISDICTION_LEFT);
+    assert_stage(SENT_OUTSIDE, 17, JURISDICTION_MOVED_OFF_PLATFORM);
     assert_stage(APPEALED, 30, JURISDICTION_APPEALED);
     assert_stage(APPEALED STEP("03-20", "appeal_decision", ""), 30, JURISDICTION_UNKNOWN);
     assert_stage(APPEALED STEP("03-20", "jurisdiction_final", REJECTION), 20, JURISDICTION_SETTLED);
     assert_stage(APPEALED STEP("03-20", "jurisdiction_final", TRANSFER), 20,
                  JURISDICTION_TO_TRANSFER);
     DEFER(sample_fini) struct sample s = sample_in("accepted", SENT_OUTSIDE);
-    assert_non_null(court_progress_filing_obstacle(&s.course, "evidence"));
+    assert_non_null(court_case_why_filing_is_barred(&s.course, "evidence"));
 }
 
 static void assert_hearing_counts(const char *steps, bool counts)
 {
     DEFER(sample_fini) struct sample s = sample_in("accepted", steps);
-    assert_int_equal(attendance_last_hearing(&s.course.docket) != NULL, counts);
+    assert_int_equal(docket_find_last_dated_hearing(&s.course.docket) != NULL, counts);
 }
 
 static void a_transfer_ends_the_hearing_and_the_assignment(void **state)
@@ -187,17 +189,18 @@ static void a_transfer_ends_the_hearing_and_the_assignment(void **state)
     DEFER(sample_fini)
     struct sample s =
         sample_in("accepted", SET DECIDED("03-02", TRANSFER) STEP("03-17", "transferred", ""));
-    assert_null(docket_last_entry(&s.course.docket, DOCKET_BIT(ASSIGNED), 0));
+    assert_null(docket_find_last_entry(&s.course.docket, DOCKET_BIT(ASSIGNED), 0));
 }
 
-static void assert_sees(const char *steps, enum party_stage wanted, enum finality_stage force)
+static void assert_sees(const char *steps, enum defendant_case_stage wanted,
+                        enum decision_finality_stage force)
 {
     DEFER(sample_fini) struct sample s = sample_in("accepted", steps);
-    struct party_status              his;
-    assert_ok(party_status_on(&s.course, (struct person_party_numbers){1 << 3, 2},
-                              (struct date){2026, 3, 30}, &his));
-    assert_string_equal(party_stage_name(his.stage), party_stage_name(wanted));
-    assert_int_equal(court_progress_finality(&s.course).stage, force);
+    struct defendant_case_status     his;
+    assert_ok(defendant_case_status_on(&s.course, (struct defendant_participant_numbers){1 << 3, 2},
+                                       (struct date){2026, 3, 30}, &his));
+    assert_string_equal(defendant_case_stage_name(his.stage), defendant_case_stage_name(wanted));
+    assert_int_equal(court_case_decision_finality(&s.course).stage, force);
 }
 
 static void an_appeal_against_the_ruling_is_none_against_a_judgment(void **state)
@@ -220,8 +223,8 @@ static void an_appeal_against_the_ruling_is_none_against_a_judgment(void **state
 static enum findings_stage stage_of_findings(const char *steps)
 {
     DEFER(sample_fini) struct sample s = sample_in("accepted", steps);
-    struct contest                   c = {.of.open.status.course = s.course};
-    return findings_stage(&c, &(struct findings){.entered_with = 4});
+    struct case_dispute              c = {.court_case.decoded.status.progress = s.course};
+    return findings_current_stage(&c, &(struct findings){.entered_with = 4});
 }
 
 static void a_second_report_does_not_ask_for_the_findings_again(void **state)

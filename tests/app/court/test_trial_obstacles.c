@@ -1,7 +1,7 @@
 /* What stands in the way of a judgment, and what the docket knows of a summons. */
 #include "docket_sample.h"
-#include "litigation/case/attendance.h"
-#include "litigation/case/trial_obstacle.h"
+#include "litigation/case/hearing_attendance.h"
+#include "litigation/case/judgment_drafting_obstacles.h"
 #include "litigation/loan_event.h"
 
 #define PROCEDURE(day, way)     STEP(day, "accepted", ",'result':'" way "'")
@@ -21,21 +21,21 @@ static const struct trial_party parties[] = {
     {"银行", false}, {"", false}, {"甲", false}, {"乙", false}};
 
 /* Each as its code and place, with ? for a warning; or with is_worded, as its text. */
-static void assert_found(const char *steps, struct trial_obstacle_input facts, bool is_worded,
+static void assert_found(const char *steps, struct judgment_obstacle_input facts, bool is_worded,
                          const char *wanted)
 {
-    DEFER(sample_fini) struct sample                   s = sample_in("accepted", steps);
-    DEFER(trial_obstacles_fini) struct trial_obstacles found = {0};
-    DEFER(buf_fini) struct buf                         text = {0};
-    facts.course = &s.course;
+    DEFER(sample_fini) struct sample                         s = sample_in("accepted", steps);
+    DEFER(judgment_obstacles_fini) struct judgment_obstacles found = {0};
+    DEFER(buf_fini) struct buf                               text = {0};
+    facts.progress = &s.course;
     if (facts.parties == NULL) facts.parties = parties;
     if (facts.now.s == 0) facts.now = time_at(AT("12-21"));
-    assert_ok(trial_obstacles_find(&facts, &found));
+    assert_ok(judgment_obstacles_collect(&facts, &found));
     POOL_EACH(o, found) {
         assert_ok(buf_add_str(&text, text.n == 0 ? "" : " "));
         assert_ok(is_worded ? buf_add_str(&text, o->text)
-                            : buf_addf(&text, "%s%d%s", trial_obstacle_name(o->kind), o->place,
-                                       o->is_warning ? "?" : ""));
+                            : buf_addf(&text, "%s%d%s", judgment_obstacle_name(o->kind),
+                                       o->party_number, o->is_warning ? "?" : ""));
     }
     assert_ok(buf_add_byte(&text, 0));
     assert_string_equal((const char *)text.p, wanted);
@@ -43,7 +43,7 @@ static void assert_found(const char *steps, struct trial_obstacle_input facts, b
 
 static void assert_obstacles(const char *steps, const char *wanted)
 {
-    assert_found(steps, (struct trial_obstacle_input){0}, false, wanted);
+    assert_found(steps, (struct judgment_obstacle_input){0}, false, wanted);
 }
 
 static void a_default_needs_the_answer_period_to_have_ended(void **state)
@@ -55,13 +55,13 @@ static void a_default_needs_the_answer_period_to_have_ended(void **state)
     assert_obstacles(EARLY, "answer_open3");
     assert_obstacles(CLEAR, "");
     assert_obstacles(EARLY STEP("12-10", "defence", TO(3)), "");
-    assert_found(EARLY, (struct trial_obstacle_input){.parties = answered}, false, "");
+    assert_found(EARLY, (struct judgment_obstacle_input){.parties = answered}, false, "");
     assert_obstacles(EARLY PRESENT("12-16", 3), "");
     assert_obstacles(CLEAR STEP("12-20", "domicile", TO(3) ",'result':'abroad'"), "answer_open3");
     assert_obstacles(
         CLEAR STEP("12-05", "notice", TO(3) ",'result':'answer_extended','until':'2026-12-17'"),
         "answer_open3");
-    assert_found(EARLY, (struct trial_obstacle_input){0}, true,
+    assert_found(EARLY, (struct judgment_obstacle_input){0}, true,
                  "被告甲未答辩且未到庭，答辩期至2026年12月16日："
                  "开庭时答辩期未届满，请在届满后重新开庭");
 }
@@ -91,7 +91,7 @@ static void every_remaining_party_is_served_and_heard(void **state)
 
 static void before_the_hearing_the_first_four_only_warn(void **state)
 {
-    const struct trial_obstacle_input early = {.now = time_at("2026-12-16T08:59:00.000+08:00")};
+    const struct judgment_obstacle_input early = {.now = time_at("2026-12-16T08:59:00.000+08:00")};
     (void)state;
     assert_obstacles(BEGUN, "unserved3? unserved4? unheard0?");
     assert_found(SIMPLE HEARING("12-16") STEP("11-03", "served", TO(4) ",'text':'公告期满视为送达'")
@@ -113,8 +113,8 @@ static void what_is_undecided_or_unfound_stands_in_the_way(void **state)
     assert_obstacles(RULED("rejected") STEP("12-04", "jurisdiction_ruled", TO(3)), "");
     assert_obstacles(RULED("transferred"), "unheard0? pending0");
     assert_found(CLEAR,
-                 (struct trial_obstacle_input){.requests = {requests, 2},
-                                               .gaps = {unfound, 1, "无法重算", 0}},
+                 (struct judgment_obstacle_input){.requests = {requests, 2},
+                                                  .missing_inputs = {unfound, 1, "无法重算", 0}},
                  true,
                  "原告申请撤诉，尚未决定：请先作出决定 被告乙申请鉴定，尚未决定：请先作出决定 "
                  "“借款利率”尚未认定：请在“争议焦点”中作出认定 无法重算");
@@ -124,20 +124,21 @@ static void assert_summons(const char *steps, const char *came_on, enum service_
 {
     DEFER(sample_fini) struct sample s = sample_in("accepted", steps);
     const struct docket             *d = &s.course.docket;
-    const struct summons summons = attendance_summons_of_party(d, attendance_last_hearing(d), 3);
-    assert_string_equal(day_text(summons.came_on).text, came_on);
-    assert_int_equal(summons.way, way);
+    const struct summons_service     summons =
+        hearing_find_summons_service(d, docket_find_last_dated_hearing(d), 3);
+    assert_string_equal(iso_date_text_of(summons.received_on).text, came_on);
+    assert_int_equal(summons.method, way);
 }
 
 static void the_first_summons_is_taken_to_come_with_the_complaint(void **state)
 {
 #define POSTED BEGUN STEP("12-01", "served", TO(3) ",'text':'法院专递'") HEARING("12-17")
     (void)state;
-    assert_summons(SIMPLE HEARING("12-17"), "2026-12-01", SERVICE_UNSAID);
+    assert_summons(SIMPLE HEARING("12-17"), "2026-12-01", SERVICE_UNSTATED);
     assert_summons(POSTED, "2026-12-01", SERVICE_POST);
     assert_summons(POSTED HEARING("12-24"), "", SERVICE_POST);
     assert_summons(POSTED ABSENT("12-17", 3, "12-09", "direct"), "2026-12-09", SERVICE_DIRECT);
-    assert_int_equal(service_method_of("邮寄退回后公告"), SERVICE_PUBLICATION);
+    assert_int_equal(service_method_from_text("邮寄退回后公告"), SERVICE_PUBLICATION);
 }
 
 int main(void)

@@ -5,7 +5,7 @@
 #include <pthread.h>
 #include <sched.h>
 
-#include "app/evidence/batch_upload.h"
+#include "app/evidence/batch_file_upload.h"
 #include "app/evidence/take_inbox.h"
 #include "store/db/statement.h"
 
@@ -73,7 +73,8 @@ static void hand_in_files(struct bank_fixture *f, const char *letters, int rows,
         (void)snprintf(name, sizeof name, "in/%s/%zu", folder, i + 1);
         write_rows(fixture_path(f, name), rows, size);
     }
-    assert_ok(batch_upload_submit(f->db, fixture_path(f, "in"), YU, folder, d, strlen(letters)));
+    assert_ok(batch_upload_queue_for_import(f->db, fixture_path(f, "in"), YU, folder, d,
+                                            strlen(letters)));
 }
 
 static void by_page_small_files_of_other_folders_pass(void **state)
@@ -83,7 +84,7 @@ static void by_page_small_files_of_other_folders_pass(void **state)
     hand_in_files(f, "ab", TWO_GROUPS, AS_ITS_ROWS);
     hand_in_files(f, "c", 3, LARGE);
     hand_in_files(f, "de", 1, AS_ITS_ROWS);
-    while (e == GZ_OK) e = batch_upload_import_next(&f->bank, f->db, fixture_path(f, "in"));
+    while (e == GZ_OK) e = batch_upload_import_next_file(&f->bank, f->db, fixture_path(f, "in"));
     assert_err(e, GZ_MISSING);
     expect_order(f, "a250 d1 a50 e1 b300 c3 ");
 }

@@ -3,7 +3,7 @@
 #include "app/bank_fixture.h"
 
 #include "app/evidence/batch_report.h"
-#include "app/evidence/batch_upload.h"
+#include "app/evidence/batch_file_upload.h"
 #include "host/json_ref.h"
 #include "intake/workbook.h"
 #include "store/db/statement.h"
@@ -40,17 +40,17 @@ static enum gz_err send_file(struct bank_fixture *f, int64_t who, const char *fo
     DEFER(batch_upload_file_close) struct batch_upload_file file;
     TRY(batch_upload_file_open(root_folder(f), who, folder, part, 1, bytes_str(name), &file));
     for (const char *c = text; *c != 0; c++)
-        TRY(batch_upload_file_add(&file, (struct bytes){(const uint8_t *)c, 1}));
-    return batch_upload_file_end(&file);
+        TRY(batch_upload_file_append(&file, (struct bytes){(const uint8_t *)c, 1}));
+    return batch_upload_file_finish(&file);
 }
 
 static enum gz_err send_bytes(struct bank_fixture *f, const char *folder, struct bytes content)
 {
     DEFER(batch_upload_file_close) struct batch_upload_file file;
-    TRY(batch_upload_file_open(root_folder(f), YU, folder, UPLOAD_PART_ROWS, 1, (struct bytes){0},
+    TRY(batch_upload_file_open(root_folder(f), YU, folder, UPLOAD_BATCH_FILE, 1, (struct bytes){0},
                                &file));
-    TRY(batch_upload_file_add(&file, content));
-    return batch_upload_file_end(&file);
+    TRY(batch_upload_file_append(&file, content));
+    return batch_upload_file_finish(&file);
 }
 
 static int count_entries(const char *path)
@@ -76,10 +76,10 @@ static void take_delivery(struct bank_fixture *f, const char *folder, const char
     struct delivery d = {.file = 1, .mends = mends};
     snprintf(d.name, sizeof d.name, "%s", name);
     snprintf(d.person, sizeof d.person, "于雅静");
-    assert_ok(batch_upload_submit(f->db, root_folder(f), YU, folder, &d, 1));
-    assert_ok(batch_upload_import_next(&f->bank, f->db, root_folder(f)));
-    assert_int_equal(batch_upload_import_next(&f->bank, f->db, root_folder(f)), GZ_MISSING);
-    assert_ok(delivery_get(f->db, d.id, out));
+    assert_ok(batch_upload_queue_for_import(f->db, root_folder(f), YU, folder, &d, 1));
+    assert_ok(batch_upload_import_next_file(&f->bank, f->db, root_folder(f)));
+    assert_int_equal(batch_upload_import_next_file(&f->bank, f->db, root_folder(f)), GZ_MISSING);
+    assert_ok(batch_file_delivery_get(f->db, d.id, out));
 }
 
 static void expect_delivery(const struct delivery *d, enum delivery_state state, uint64_t accepted,
@@ -100,8 +100,8 @@ static void what_is_refused_is_mended(void **state)
     struct delivery            first, second;
     int64_t                    until_ms;
     assert_ok(batch_upload_create_folder(root_folder(f), YU, folder));
-    assert_ok(send_file(f, YU, folder, UPLOAD_PART_ORIGINAL, "合同 1.pdf", "%PDF-1.4\n%%EOF\n"));
-    assert_ok(send_file(f, YU, folder, UPLOAD_PART_ROWS, "",
+    assert_ok(send_file(f, YU, folder, UPLOAD_ORIGINAL_FILE, "合同 1.pdf", "%PDF-1.4\n%%EOF\n"));
+    assert_ok(send_file(f, YU, folder, UPLOAD_BATCH_FILE, "",
                         HEADER "E1|L1|甲|1.00|合同 1.pdf\nE2|L2|=乙|1|\nE3|L3|丙|2.00|\n"));
     take_delivery(f, folder, "contract_1.txt", 0, &first);
     expect_delivery(&first, DELIVERY_READ, 2, 0, 1);
@@ -116,7 +116,8 @@ static void what_is_refused_is_mended(void **state)
     assert_int_equal(json_integer_value(json_object_get(json_array_get(defects, 0), "cell")), 2);
     assert_ok(batch_report_rejected_workbook(&f->bank, f->db, first.id, &file));
     const struct mapping               mapping = {.event_header = BYTES_LIT("event")};
-    const struct workbook_read_options wish = {.mapping = &mapping, .note = BYTES_LIT(REPORT_NOTE)};
+    const struct workbook_read_options wish = {.mapping = &mapping,
+                                               .omitted_column = BYTES_LIT(REPORT_NOTE)};
     enum cell_defect                   what;
     assert_ok(workbook_read(buf_bytes(&file), &wish, &csv, &what));
     assert_true(bytes_eq(buf_bytes(&csv), BYTES_LIT(CSV_HEADER CSV_ROW("=乙", "1") "\n")));
@@ -127,7 +128,7 @@ static void what_is_refused_is_mended(void **state)
     take_delivery(f, folder, "改好的.xlsx", first.id, &second); /* a name that no mapping has */
     expect_delivery(&second, DELIVERY_READ, 0, 0, 1);
     assert_ok(batch_upload_create_folder(root_folder(f), YU, folder));
-    assert_ok(send_file(f, YU, folder, UPLOAD_PART_ROWS, "", HEADER "E2|L2|乙|1.00|\n"));
+    assert_ok(send_file(f, YU, folder, UPLOAD_BATCH_FILE, "", HEADER "E2|L2|乙|1.00|\n"));
     take_delivery(f, folder, "改好的.txt", second.id, &second);
     expect_delivery(&second, DELIVERY_READ, 1, 0, 0);
 }
@@ -140,12 +141,13 @@ static void send_row(struct bank_fixture *f, const char *name, const char *amoun
                                           "E1",    "L1",       name,   amount,   ""};
     DEFER(buf_fini) struct buf sheet = {0}, file = {0};
     char                       folder[DELIVERY_FOLDER_MAX + 1];
-    assert_ok(workbook_begin(&sheet, 5));
+    assert_ok(workbook_begin_sheet(&sheet, 5));
     for (size_t i = 0; i < COUNT_OF(cells); i++) {
         assert_ok(workbook_add_cell(&sheet, bytes_str(cells[i]), WORKBOOK_PLAIN));
         if (i % 5 == 4) assert_ok(workbook_end_row(&sheet));
     }
-    assert_ok(workbook_write(&sheet, (struct workbook_write_options){.name = "待改"}, &file));
+    assert_ok(
+        workbook_write_xlsx(&sheet, (struct workbook_write_options){.sheet_name = "待改"}, &file));
     assert_ok(batch_upload_create_folder(root_folder(f), YU, folder));
     assert_ok(send_bytes(f, folder, buf_bytes(&file)));
     take_delivery(f, folder, "改好的.xlsx", mends, out);
@@ -156,7 +158,7 @@ static void refuse_row(struct bank_fixture *f, struct delivery *out)
 {
     char folder[DELIVERY_FOLDER_MAX + 1];
     assert_ok(batch_upload_create_folder(root_folder(f), YU, folder));
-    assert_ok(send_file(f, YU, folder, UPLOAD_PART_ROWS, "", HEADER "E1|L1|甲|1000|\n"));
+    assert_ok(send_file(f, YU, folder, UPLOAD_BATCH_FILE, "", HEADER "E1|L1|甲|1000|\n"));
     take_delivery(f, folder, "contract_1.txt", 0, out);
 }
 
@@ -184,7 +186,7 @@ static void what_is_mended_may_be_saved_as_a_text(void **state)
     char                      folder[DELIVERY_FOLDER_MAX + 1];
     refuse_row(f, &first);
     assert_ok(batch_upload_create_folder(root_folder(f), YU, folder));
-    assert_ok(send_file(f, YU, folder, UPLOAD_PART_ROWS, "",
+    assert_ok(send_file(f, YU, folder, UPLOAD_BATCH_FILE, "",
                         "event,contract,name,amount（万元）,file," REPORT_NOTE
                         "\r\nE1,L1,甲,0.1,,\"amount：请改\"\r\n"));
     take_delivery(f, folder, "改好的.csv", first.id, &second);
@@ -215,20 +217,21 @@ static void nothing_is_half_taken_in(void **state)
     struct delivery          d = {.name = "contract_1.txt", .file = 1};
     char                     folder[DELIVERY_FOLDER_MAX + 1], path[FIXTURE_PATH];
     assert_ok(batch_upload_create_folder(root_folder(f), YU, folder));
-    assert_ok(batch_upload_file_open(root_folder(f), YU, folder, UPLOAD_PART_ROWS, 1,
+    assert_ok(batch_upload_file_open(root_folder(f), YU, folder, UPLOAD_BATCH_FILE, 1,
                                      (struct bytes){0}, &file));
-    assert_ok(batch_upload_file_add(&file, BYTES_LIT(HEADER "E1|L1|甲|1.00|\n")));
+    assert_ok(batch_upload_file_append(&file, BYTES_LIT(HEADER "E1|L1|甲|1.00|\n")));
     batch_upload_file_close(&file); /* the connection broke */
     assert_ok(path_join(root_folder(f), folder, path, sizeof path));
     assert_int_equal(count_entries(path), 1); /* files */
-    assert_int_equal(batch_upload_submit(f->db, root_folder(f), YU, folder, &d, 1), GZ_MISSING);
-    assert_int_equal(batch_upload_import_next(&f->bank, f->db, root_folder(f)), GZ_MISSING);
+    assert_int_equal(batch_upload_queue_for_import(f->db, root_folder(f), YU, folder, &d, 1),
+                     GZ_MISSING);
+    assert_int_equal(batch_upload_import_next_file(&f->bank, f->db, root_folder(f)), GZ_MISSING);
 
     struct time now = clock_now();
-    assert_ok(batch_upload_remove_idle(f->db, root_folder(f), now));
+    assert_ok(batch_upload_remove_idle_folders(f->db, root_folder(f), now));
     expect_folders(f, 1);
     now.s += UPLOAD_FOLDER_IDLE_S + 60;
-    assert_ok(batch_upload_remove_idle(f->db, root_folder(f), now));
+    assert_ok(batch_upload_remove_idle_folders(f->db, root_folder(f), now));
     expect_folders(f, 0);
 }
 
@@ -250,14 +253,14 @@ static void an_older_database_leaves_what_waits(void **state)
     char                 folder[DELIVERY_FOLDER_MAX + 1];
     struct time          now = clock_now();
     assert_ok(batch_upload_create_folder(root_folder(f), YU, folder));
-    assert_ok(send_file(f, YU, folder, UPLOAD_PART_ROWS, "", HEADER "E1|L1|甲|1.00|\n"));
-    assert_ok(batch_upload_submit(f->db, root_folder(f), YU, folder, &d, 1));
+    assert_ok(send_file(f, YU, folder, UPLOAD_BATCH_FILE, "", HEADER "E1|L1|甲|1.00|\n"));
+    assert_ok(batch_upload_queue_for_import(f->db, root_folder(f), YU, folder, &d, 1));
     forget_deliveries(f->db);
     now.s += UPLOAD_FOLDER_IDLE_S + 60;
-    assert_ok(batch_upload_remove_idle(f->db, root_folder(f), now));
+    assert_ok(batch_upload_remove_idle_folders(f->db, root_folder(f), now));
     expect_folders(f, 1);
     now.s += UPLOAD_RETAIN_DAYS * 24LL * 3600;
-    assert_ok(batch_upload_remove_idle(f->db, root_folder(f), now));
+    assert_ok(batch_upload_remove_idle_folders(f->db, root_folder(f), now));
     expect_folders(f, 0);
 }
 
@@ -267,11 +270,11 @@ static void a_folder_is_its_senders(void **state)
     struct bank_fixture     *f = *state;
     char                     folder[DELIVERY_FOLDER_MAX + 1];
     assert_ok(batch_upload_create_folder(root_folder(f), YU, folder));
-    assert_int_equal(send_file(f, FENG, folder, UPLOAD_PART_ROWS, "", HEADER), GZ_MISSING);
+    assert_int_equal(send_file(f, FENG, folder, UPLOAD_BATCH_FILE, "", HEADER), GZ_MISSING);
     for (size_t i = 0; i < COUNT_OF(others); i++)
-        assert_int_equal(send_file(f, YU, others[i], UPLOAD_PART_ROWS, "", HEADER), GZ_MISSING);
+        assert_int_equal(send_file(f, YU, others[i], UPLOAD_BATCH_FILE, "", HEADER), GZ_MISSING);
     /* A name is never a path. */
-    assert_ok(send_file(f, YU, folder, UPLOAD_PART_ORIGINAL, "../../x.pdf", "%PDF-1.4\n"));
+    assert_ok(send_file(f, YU, folder, UPLOAD_ORIGINAL_FILE, "../../x.pdf", "%PDF-1.4\n"));
     expect_folders(f, 1);
 }
 
@@ -281,20 +284,20 @@ static void what_waits_outlives_the_bank(void **state)
     struct delivery      d = {.name = "contract_1.txt", .file = 1};
     char                 folder[DELIVERY_FOLDER_MAX + 1];
     assert_ok(batch_upload_create_folder(root_folder(f), YU, folder));
-    assert_ok(send_file(f, YU, folder, UPLOAD_PART_ROWS, "", HEADER "E1|L1|甲|1.00|\n"));
-    assert_ok(batch_upload_submit(f->db, root_folder(f), YU, folder, &d, 1));
+    assert_ok(send_file(f, YU, folder, UPLOAD_BATCH_FILE, "", HEADER "E1|L1|甲|1.00|\n"));
+    assert_ok(batch_upload_queue_for_import(f->db, root_folder(f), YU, folder, &d, 1));
     d.state = DELIVERY_RUNNING; /* as a bank that was killed leaves it */
     assert_ok(db_begin(f->db));
     assert_ok(delivery_set(f->db, &d));
     assert_ok(db_commit(f->db));
     fixture_close(f);
     fixture_open(f);
-    assert_int_equal(batch_upload_import_next(&f->bank, f->db, root_folder(f)), GZ_MISSING);
+    assert_int_equal(batch_upload_import_next_file(&f->bank, f->db, root_folder(f)), GZ_MISSING);
     assert_ok(db_begin(f->db));
-    assert_ok(delivery_reset_interrupted(f->db));
+    assert_ok(batch_file_delivery_reset_interrupted(f->db));
     assert_ok(db_commit(f->db));
-    assert_ok(batch_upload_import_next(&f->bank, f->db, root_folder(f)));
-    assert_ok(delivery_get(f->db, d.id, &d));
+    assert_ok(batch_upload_import_next_file(&f->bank, f->db, root_folder(f)));
+    assert_ok(batch_file_delivery_get(f->db, d.id, &d));
     expect_delivery(&d, DELIVERY_READ, 1, 0, 0);
 }
 
@@ -308,11 +311,11 @@ static void other_doors_are_listed_and_reports_end(void **state)
     fixture_write(f, "batch/contract_1.txt", HEADER "E1|L1|甲|1|\n");
     fixture_write(f, "batch/other_1.txt", HEADER);
     assert_ok(fixture_submit(f, "batch", &r));
-    assert_ok(delivery_get(f->db, 2, &d));
+    assert_ok(batch_file_delivery_get(f->db, 2, &d));
     assert_int_equal(d.state, DELIVERY_UNREADABLE);
     assert_int_equal(d.door, DOOR_COMMAND);
     assert_true(strlen(d.reason) > 0);
-    assert_ok(delivery_get(f->db, 1, &d));
+    assert_ok(batch_file_delivery_get(f->db, 1, &d));
     expect_delivery(&d, DELIVERY_READ, 0, 0, 1);
     assert_ok(batch_report_read(&f->bank, f->db, 1, &until_ms, &report));
     clock_shift_s((REPORT_DAYS * 24 + 1) * (int64_t)3600);

@@ -1,5 +1,5 @@
 /* The rule of each type of field, and how a form reports what is wrong. */
-#include "app/form/form.h"
+#include "app/form/input_form.h"
 
 #include "app/litigation/life_fixture.h"
 #include "host/json_member.h"

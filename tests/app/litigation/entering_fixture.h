@@ -4,8 +4,8 @@
 #include <unistd.h>
 
 #include "app/litigation/life_fixture.h"
-#include "app/litigation/deadline/enter_event.h"
-#include "host/json_object_of.h"
+#include "app/litigation/deadline/enter_deadline_event.h"
+#include "host/json_object_builder.h"
 
 #define SCAN BYTES_LIT("%PDF-1.7 a")
 
@@ -15,7 +15,7 @@ struct desk {
     const char      *today;
     char             record[ENTRY_ID_SIZE + 1], suit[64], why[1024]; /* of the last step */
 };
-typedef enum gz_err (*desk_step)(struct event_entry_request *x);
+typedef enum gz_err (*desk_step)(struct deadline_action_request *x);
 
 static inline struct desk desk_open(void **state, const char *today)
 {
@@ -40,11 +40,12 @@ static inline struct desk desk_open(void **state, const char *today)
 
 static inline struct loan_deadlines desk_read(const struct desk *d)
 {
-    DEFER(json_unref) json_t *settings = json_object();
-    const struct litigation   l = {
-          .bank = &d->loan.b->f.bank, .db = d->loan.b->f.db, .settings = settings};
-    const struct permission_request permit = account_permission_query(&d->officer, ACT_SUIT_READ);
-    struct loan_deadlines           days;
+    DEFER(json_unref) json_t       *settings = json_object();
+    const struct litigation_context l = {
+        .bank = &d->loan.b->f.bank, .db = d->loan.b->f.db, .settings = settings};
+    const struct permission_request permit =
+        account_build_permission_request(&d->officer, ACT_SUIT_READ);
+    struct loan_deadlines days;
     assert_ok(loan_deadlines_read(&l, &permit, id_of_loan(d->loan), day_of_text(d->today), &days));
     return days;
 }
@@ -54,14 +55,15 @@ static inline enum gz_err desk_send(struct desk *d, const struct account *who, d
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines days = desk_read(d);
     DEFER(buf_fini) struct buf                       why = {0};
-    const bool                      is_review = step == confirm_waiver || step == reject_waiver;
+    const bool                                       is_review =
+        step == confirm_waiver_or_status_change || step == reject_waiver_or_status_change;
     const struct permission_request permit =
-        account_permission_query(who, is_review ? ACT_SUIT_CONFIRM : ACT_SUIT_ENTER);
-    DEFER(event_entry_request_fini)
-    struct event_entry_request x = {
-        .by = {&d->loan.b->f.bank, d->loan.b->f.db, who, &permit, clock_now()},
-        .loan = &days,
-        .said = said,
+        account_build_permission_request(who, is_review ? ACT_SUIT_CONFIRM : ACT_SUIT_ENTER);
+    DEFER(deadline_action_request_fini)
+    struct deadline_action_request x = {
+        .context = {&d->loan.b->f.bank, d->loan.b->f.db, who, &permit, clock_now()},
+        .deadlines = &days,
+        .input = said,
         .scan = scan,
         .why = &why};
     const enum gz_err e = step(&x);
@@ -82,7 +84,7 @@ static inline enum gz_err desk_try(struct desk *d, const char *event, const char
     (void)snprintf(text, sizeof text, "{'event':'%s','on':'%s','suit':'%s'%s}", event, on,
                    strcmp(event, "filed") == 0 ? "" : d->suit, more);
     DEFER(json_unref) json_t *said = json_of_quoted(text);
-    return desk_send(d, &d->officer, enter_event, said, SCAN);
+    return desk_send(d, &d->officer, enter_manual_loan_event, said, SCAN);
 }
 
 static inline void desk_enter(struct desk *d, const char *event, const char *on, const char *more)
@@ -95,7 +97,7 @@ static inline json_t *desk_row(const struct desk *d, const char *code)
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines days = desk_read(d);
     POOL_EACH(row, days.rows)
-        if (strcmp(row->words->code, code) == 0)
+        if (strcmp(row->wording->api_name, code) == 0)
             return JSON_OBJECT_OF(PUT("names", deadline_key_fields(row)),
                                   PUT("state", deadline_state_name(row->state)),
                                   PUT("from", row->from),

@@ -3,10 +3,10 @@
 #pragma once
 #include <unistd.h>
 
-#include "app/litigation/judged/enter_judgment.h"
-#include "app/litigation/judged/judged_debt.h"
+#include "app/litigation/judged/enter_judgment_details.h"
+#include "app/litigation/judged/judgment_debt_summary.h"
 #include "app/litigation/sued_fixture.h"
-#include "app/litigation/history/judgment.h"
+#include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/loan_history.h"
 
 #define SUIT                                                                                       \
@@ -22,13 +22,13 @@
         "03-03") ",'docket':[" entries "]}"
 
 struct judged_desk {
-    struct sued          sued;
-    struct account       officer;
-    const char          *today;
-    char                 record[ENTRY_ID_SIZE + 1], why[1024]; /* of the last step */
-    struct loan_history *history;
-    json_t              *settings;
-    struct judged_debt   debt; /* its suit is NULL if nothing is decided */
+    struct sued                  sued;
+    struct account               officer;
+    const char                  *today;
+    char                         record[ENTRY_ID_SIZE + 1], why[1024]; /* of the last step */
+    struct loan_history         *history;
+    json_t                      *settings;
+    struct judgment_debt_summary debt; /* its suit is NULL if nothing is decided */
 };
 typedef enum gz_err (*judged_step)(struct judgment_entry_request *x);
 
@@ -37,24 +37,25 @@ static inline void judged_desk_fini(struct judged_desk *d)
     sued_fini(&d->sued);
     json_decref(d->settings);
     loan_history_free(&d->history);
-    judged_debt_fini(&d->debt);
+    judgment_debt_summary_fini(&d->debt);
 }
 
-static inline struct litigation litigation_of(const struct judged_desk *d)
+static inline struct litigation_context litigation_of(const struct judged_desk *d)
 {
-    return (struct litigation){
+    return (struct litigation_context){
         .bank = &d->sued.loan.b->f.bank, .db = d->sued.loan.b->f.db, .settings = d->settings};
 }
 
 static inline void read_debt(struct judged_desk *d)
 {
-    const struct litigation l = litigation_of(d);
+    const struct litigation_context l = litigation_of(d);
     loan_history_free(&d->history);
-    judged_debt_fini(&d->debt);
+    judgment_debt_summary_fini(&d->debt);
     assert_ok(loan_history_read(&l, d->sued.suit.matter_id, day_of_text(d->today), &d->history));
-    DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_of(l.bank, l.db, &d->sued.suit);
-    const enum gz_err                          e =
-        judged_debt_read(&l, &loaded, d->history, day_of_text(d->today), &d->debt);
+    DEFER(loaded_suit_fini)
+    struct loaded_suit loaded = loaded_suit_init(l.bank, l.db, &d->sued.suit);
+    const enum gz_err  e =
+        judgment_debt_summary_read(&l, &loaded, d->history, day_of_text(d->today), &d->debt);
     assert_true(e == GZ_OK || e == GZ_MISSING);
 }
 
@@ -80,17 +81,19 @@ static inline enum gz_err try_step(struct judged_desk *d, judged_step step, cons
 {
     DEFER(buf_fini) struct buf      why = {0};
     DEFER(json_unref) json_t       *said = json_of_quoted(typed);
-    const struct permission_request permit = account_permission_query(&d->officer, ACT_SUIT_ENTER);
-    const json_t                   *field;
-    size_t                          i;
+    const struct permission_request permit =
+        account_build_permission_request(&d->officer, ACT_SUIT_ENTER);
+    const json_t *field;
+    size_t        i;
     read_debt(d);
     struct judgment_entry_request x = {
         .by = {&d->sued.loan.b->f.bank, d->sued.loan.b->f.db, &d->officer, &permit, clock_now()},
         .suit = {"S", d->history, &d->debt, day_of_text(d->today)},
         .loan_id = d->sued.suit.matter_id,
-        .said = said,
+        .form = said,
         .why = &why};
-    DEFER(json_unref) json_t *form = judgment_form_fields_json(judgment_form_ask_judgment, &x.suit);
+    DEFER(json_unref)
+    json_t *form = judgment_form_fields_json(judgment_form_define_judgment, &x.suit);
     json_array_foreach(form, i, field)
         if (json_object_get(said, json_member_str(field, "key")) == NULL)
             json_object_set(said, json_member_str(field, "key"), json_object_get(field, "known"));

@@ -2,8 +2,8 @@
  * which is 10.00 a day. JSON is written with ' for ". */
 #pragma once
 #include "app/installed_fixture.h"
-#include "app/litigation/litigation.h"
-#include "app/loan/loan_facts.h"
+#include "app/litigation/litigation_context.h"
+#include "app/loan/loan_facts_from_records.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 

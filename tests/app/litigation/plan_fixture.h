@@ -1,11 +1,11 @@
 /* Plans as the previous release stored them. */
 #pragma once
 #include "app/litigation/life_fixture.h"
-#include "app/litigation/settlement/settlement_check.h"
+#include "app/litigation/settlement/settlement_refresh.h"
 #include "app/record/loan_text_encryption.h"
 
 /* The plan was offered and agreed on `made_on`, and has one instalment. */
-static inline void store_old_plan(const struct litigation *l, int64_t loan_id,
+static inline void store_old_plan(const struct litigation_context *l, int64_t loan_id,
                                   enum settlement_state state, const char *made_on,
                                   const char *due_on, int sum_fen)
 {
@@ -24,8 +24,8 @@ static inline void store_old_plan(const struct litigation *l, int64_t loan_id,
     assert_ok(loan_text_encrypt(l->bank, l->db, loan_id, BYTES_LIT("settlement"), bytes_str(text),
                                 &sealed));
     assert_ok(db_begin(l->db));
-    assert_ok(
-        settlement_row_put(l->db, &(struct settlement_row){loan_id, state, SETTLEMENT_NOT_ENDED,
-                                                           .sealed = buf_bytes(&sealed)}));
+    assert_ok(settlement_row_put(
+        l->db, &(struct settlement_row){loan_id, state, SETTLEMENT_NOT_ENDED,
+                                        .encrypted_settlement = buf_bytes(&sealed)}));
     assert_ok(db_commit(l->db));
 }

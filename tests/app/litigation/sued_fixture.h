@@ -1,11 +1,11 @@
 /* A suit "S" over the loan of life_fixture.h, with filings as the bank stores them. Days are of
  * 2025. */
 #pragma once
-#include "app/litigation/filing/filing_store.h"
-#include "app/litigation/filing/resubmit_filings.h"
+#include "app/litigation/filing/filing_encryption.h"
+#include "app/litigation/filing/resubmit_lost_filings.h"
 #include "app/litigation/life_fixture.h"
-#include "app/litigation/suit/suit_text.h"
-#include "store/people/account.h"
+#include "app/litigation/suit/suit_content_encryption.h"
+#include "store/people/user_account.h"
 
 #define AT(day)                "'2025-" day "T10:00:00+08:00'"
 #define ENTRY(code, day, more) "{'code':'" code "','at':" AT(day) more "}"
@@ -36,7 +36,8 @@ static inline struct sued draft_suit_saying(void **state, const char *quoted)
     record_drawdown(x.loan, "2024-03-01", "JJ-1", "2024-06-03");
     record_guarantor(x.loan, "2024-03-01", "");
     x.suit.matter_id = id_of_loan(x.loan);
-    assert_ok(suit_text_encrypt(&x.loan.b->f.bank, db, &(struct suit_text){.suit = text}, &x.suit));
+    assert_ok(suit_content_encrypt(&x.loan.b->f.bank, db,
+                                   &(struct suit_stored_content){.suit = text}, &x.suit));
     assert_ok(db_begin(db));
     assert_ok(account_add(db, &a));
     x.suit.drafted_by = a.id;
@@ -62,7 +63,7 @@ static inline void add_filing(const struct sued *x, const char *reference, const
     struct filing f = {.matter_id = x->suit.matter_id,
                        .suit_id = x->suit.id,
                        .filed_by = x->suit.drafted_by,
-                       .approved = x->suit.content,
+                       .approved = x->suit.content_hash,
                        .context.state = status[0] == 0 ? FILING_SENT : FILING_FILED};
     (void)snprintf(f.reference, sizeof f.reference, "%s", reference);
     (void)snprintf(f.kind, sizeof f.kind, "%s",
@@ -71,8 +72,8 @@ static inline void add_filing(const struct sued *x, const char *reference, const
                                          : "supplement");
     set_quoted(&text, line);
     set_quoted(&f.status, status);
-    assert_ok(filing_encrypt_line(&x->loan.b->f.bank, db, &f, buf_bytes(&text),
-                                  &(struct filing_package){0}));
+    assert_ok(filing_encrypt_serialised(&x->loan.b->f.bank, db, &f, buf_bytes(&text),
+                                        &(struct filing_package){0}));
     assert_ok(db_begin(db));
     assert_ok(filing_add(db, &f));
     assert_ok(db_commit(db));
@@ -85,8 +86,8 @@ static inline void set_status(const struct sued *x, enum court_memory memory, co
     DEFER(filing_fini) struct filing f = {0};
     assert_ok(db_begin(db));
     assert_ok(filing_get(db, BYTES_LIT("S"), &f));
-    if (memory == COURT_HAS_LOST) assert_ok(filing_mark_lost(db, &f));
+    if (memory == COURT_HAS_LOST) assert_ok(filing_mark_lost_by_court(db, &f));
     set_quoted(&f.status, status);
-    assert_ok(filing_set(db, &f));
+    assert_ok(filing_update(db, &f));
     assert_ok(db_commit(db));
 }

@@ -2,7 +2,7 @@
 #include "app/litigation/screening_results.h"
 
 #include "check.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 #include "host/json_ref.h"
 
 static void a_reason_ends_only_what_a_person_decides(void **state)
@@ -17,7 +17,7 @@ static void a_reason_ends_only_what_a_person_decides(void **state)
     assert_ok(screening_results_add(&f, SCREENING_LOAN_TRANSACTION, NULL));
     assert_ok(screening_results_add(&f, SCREENING_LOAN_REST_DAY, NULL));
     screening_results_override(&f, reasons);
-    assert_true(f.stops == 2 && f.warnings == 1);
+    assert_true(f.blocking_n == 2 && f.warnings_n == 1);
     DEFER(json_unref)
     json_t *twin = screening_result_json(screening_results_find(&f, SCREENING_LOAN_TWIN));
     assert_string_equal(json_member_str(twin, "decision"), "确是两笔");
@@ -34,12 +34,12 @@ static void what_an_earlier_version_kept_gets_its_row(void **state)
                              "提醒", "code", "too_large", "words", "原件过大");
     (void)state;
     JSON_EACH(row, kept) assert_ok(screening_results_add_stored(&f, row));
-    assert_true(f.stops == 0 && f.warnings == 2);
+    assert_true(f.blocking_n == 0 && f.warnings_n == 2);
     const struct screening_result *balance = screening_results_find(&f, SCREENING_LOAN_BALANCE);
     assert_int_equal(balance->level, SCREENING_NOTICE);
-    assert_string_equal(balance->words, "余额不同；请对账");
-    assert_string_equal(balance->decision, "已对账");
-    assert_int_equal(screening_results_last(&f)->id, SCREENING_DRAFT_TOO_LARGE);
+    assert_string_equal(balance->message, "余额不同；请对账");
+    assert_string_equal(balance->override_reason, "已对账");
+    assert_int_equal(screening_results_last_added(&f)->id, SCREENING_DRAFT_TOO_LARGE);
 }
 
 static void a_kept_row_is_sent_as_it_was_stored(void **state)
@@ -51,8 +51,8 @@ static void a_kept_row_is_sent_as_it_was_stored(void **state)
     DEFER(json_unref) json_t *unknown = json_pack("{s:s}", "code", "no_such_code");
     (void)state;
     assert_ok(screening_results_add_stored(&f, kept));
-    DEFER(json_unref) json_t *sent = screening_result_json(screening_results_last(&f));
-    assert_string_equal(screening_results_last(&f)->title, "旧标题");
+    DEFER(json_unref) json_t *sent = screening_result_json(screening_results_last_added(&f));
+    assert_string_equal(screening_results_last_added(&f)->title, "旧标题");
     assert_string_equal(json_member_str(sent, "who"), "reviewer");
     assert_string_equal(json_member_str(sent, "since_dropped"), "x");
     assert_int_equal(screening_results_add_stored(&f, unknown), GZ_CORRUPT);
@@ -63,10 +63,11 @@ static void a_blank_is_no_reason(void **state)
     (void)state;
     DEFER(screening_results_fini) struct screening_results f = {0};
     DEFER(json_unref)
-    json_t *reasons = json_pack("{s:s}", screening_definition(SCREENING_LOAN_TWIN)->code, "\u3000");
+    json_t *reasons =
+        json_pack("{s:s}", screening_finding_definition_of(SCREENING_LOAN_TWIN)->code, "\u3000");
     assert_ok(screening_results_add(&f, SCREENING_LOAN_TWIN, NULL));
     screening_results_override(&f, reasons);
-    assert_int_equal(f.stops, 1);
+    assert_int_equal(f.blocking_n, 1);
 }
 
 int main(void)

@@ -1,7 +1,7 @@
 /* A bank with the installed kinds, to which several sources send records of loans. */
 #pragma once
 #include "app/installed_fixture.h"
-#include "app/loan/loan_facts.h"
+#include "app/loan/loan_facts_from_records.h"
 
 #define LIN  "379999198307262646"
 #define ZHOU "379999196504102650"

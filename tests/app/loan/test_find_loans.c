@@ -7,10 +7,10 @@
 #define OF(number, event) ((struct sent){"core", event, number})
 
 static enum gz_err note_found(void *text, const struct loan_facts *f,
-                              const struct loan_match *match)
+                              const struct loan_search_match *match)
 {
-    const struct bytes in = match->says;
-    const struct bytes number = loan_fact(f, loan_first_contract(f), "contract_no");
+    const struct bytes in = match->display_text;
+    const struct bytes number = loan_field_value(f, loan_first_contract(f), "contract_no");
     return buf_addf(text, "%.*s:%.*s;", (int)number.n, (const char *)number.p, (int)in.n,
                     (const char *)in.p);
 }
@@ -20,7 +20,7 @@ static void expect_found(struct installed_bank *b, const char *unit, const char 
                          const char *wanted)
 {
     struct permission_request p = {
-        .act = ACT_LOAN_FIND, .role = ROLE_OFFICER, .house = BYTES_LIT("分行")};
+        .act = ACT_LOAN_FIND, .role = ROLE_OFFICER, .head_branch = BYTES_LIT("分行")};
     DEFER(buf_fini) struct buf found = {0}, why = {0};
     const struct loan_search   s = {&b->f.bank, b->f.db, &p, &found, note_found, FIND_LOANS_MAX};
     bool                       has_more = true;
@@ -34,7 +34,7 @@ static void expect_found(struct installed_bank *b, const char *unit, const char 
 static void catch_up(struct installed_bank *b)
 {
     for (bool is_behind = true; is_behind;)
-        assert_ok(loan_index_catch_up(&b->f.bank, b->f.db, &is_behind));
+        assert_ok(loan_search_index_update(&b->f.bank, b->f.db, &is_behind));
 }
 
 static const char *send_guarantor(struct installed_bank *b, struct sent s, const char *name)

@@ -1,10 +1,10 @@
 /* What does not find its loan is told after the night and not before, and goes once it is mended.
  */
-#include "app/loan/find_unmatched_records.h"
+#include "app/loan/find_unmatched_loan_records.h"
 
-#include "app/evidence/enter_record.h"
+#include "app/evidence/enter_record_by_hand.h"
 #include "app/evidence/unmatched_records_csv.h"
-#include "app/loan/unmatched_record_numbers.h"
+#include "app/loan/unmatched_record_details.h"
 #include "app/record/loan_number.h"
 #include "base/beijing.h"
 #include "host/json_ref.h"
@@ -17,7 +17,7 @@ enum { SEVEN = 7 * 60, HOUR_S = 3600 };
 static struct permission_request officer_of(const char *unit)
 {
     struct permission_request p = {
-        .act = ACT_EVIDENCE_FIND, .role = ROLE_OFFICER, .house = BYTES_LIT("分行")};
+        .act = ACT_EVIDENCE_FIND, .role = ROLE_OFFICER, .head_branch = BYTES_LIT("分行")};
     (void)snprintf(p.unit, sizeof p.unit, "%s", unit);
     return p;
 }
@@ -25,7 +25,7 @@ static struct permission_request officer_of(const char *unit)
 static void look_for_strays(struct installed_bank *b)
 {
     for (bool did = true; did;)
-        assert_ok(unmatched_check_next_batch(&b->f.bank, b->f.db, INT64_MAX, &did));
+        assert_ok(unmatched_records_check_next_batch(&b->f.bank, b->f.db, INT64_MAX, &did));
 }
 
 /* wanted: "event:code:likely " of each that an officer of this sub-branch sees. */
@@ -33,16 +33,16 @@ static void expect_seen(struct installed_bank *b, const char *unit, const char *
 {
     DEFER(buf_fini) struct buf      text = {0};
     const struct permission_request who = officer_of(unit);
-    struct unmatched_query          q = {.until_ms = INT64_MAX};
+    struct unmatched_record_filter  q = {.until_ms = INT64_MAX};
     look_for_strays(b);
-    for (struct unmatched_record s; unmatched_record_next(b->f.db, &q, &s) == GZ_OK;
-         q.after = s.record_id) {
-        DEFER(unmatched_record_numbers_fini) struct unmatched_record_numbers n = {0};
-        if (unmatched_record_numbers_read(&b->f.bank, b->f.db, &who, &s, &n) != GZ_OK)
-            assert_ok(buf_add(&n.likely, BYTES_LIT("hidden")));
+    for (struct unmatched_loan_record s; unmatched_record_next(b->f.db, &q, &s) == GZ_OK;
+         q.after_id = s.record_id) {
+        DEFER(unmatched_record_details_fini) struct unmatched_record_details n = {0};
+        if (unmatched_record_details_read(&b->f.bank, b->f.db, &who, &s, &n) != GZ_OK)
+            assert_ok(buf_add(&n.suggested_number, BYTES_LIT("hidden")));
         assert_ok(buf_addf(&text, "%s:%s:", s.origin.number,
                            unmatched_record_message_of(s.reason)->code));
-        assert_ok(buf_add(&text, buf_bytes(&n.likely)));
+        assert_ok(buf_add(&text, buf_bytes(&n.suggested_number)));
         assert_ok(buf_add_byte(&text, ' '));
     }
     assert_ok(buf_add_byte(&text, 0));
@@ -159,9 +159,10 @@ static void a_correction_comes_with_its_proof_or_not_at_all(void **state)
     c.proof = BYTES_LIT("%PDF-1.4\n%%EOF\n");
     assert_ok(enter_correction(&x, &c, id, &why));
     assert_ok(matter_get_id(b->f.db, 1, &m));
-    assert_ok(loan_facts_read_until_seq(&b->f.bank, b->f.db, bytes_str(m.handle), UINT64_MAX, &f));
+    assert_ok(
+        loan_facts_read_up_to_record(&b->f.bank, b->f.db, bytes_str(m.handle), UINT64_MAX, &f));
     assert_int_equal(f.rows.records_n, 3);
-    assert_true(bytes_eq(loan_fact(&f, loan_first_contract(&f), "borrower.phone"),
+    assert_true(bytes_eq(loan_field_value(&f, loan_first_contract(&f), "borrower.phone"),
                          BYTES_LIT("15402138884")));
     assert_true(bytes_eq(f.rows.records[2].kind, BYTES_LIT("evidence.note")));
 }
@@ -169,7 +170,7 @@ static void a_correction_comes_with_its_proof_or_not_at_all(void **state)
 static int64_t told_until(struct installed_bank *b, struct time now)
 {
     int64_t until_ms = 0;
-    assert_ok(unmatched_report_cutoff(b->f.db, SEVEN, now, &until_ms));
+    assert_ok(unmatched_records_report_cutoff_ms(b->f.db, SEVEN, now, &until_ms));
     return until_ms;
 }
 

@@ -6,13 +6,13 @@
 #include "app/evidence/check_store.h"
 #include "app/loan/issue_voucher.h"
 #include "app/loan/loan_access_scope.h"
-#include "app/loan/second_borrower.h"
+#include "app/loan/conflicting_borrowers.h"
 #include "sources_fixture.h"
 #include "store/evidence/hold.h"
 #include "store/evidence/matter.h"
 #include "store/litigation/filing.h"
-#include "store/litigation/suit.h"
-#include "store/people/account.h"
+#include "store/litigation/suit_table.h"
+#include "store/people/user_account.h"
 
 enum { STEPS_OF_F311646 = 12, STEPS_OF_48CC470 = 20 };
 
@@ -46,7 +46,7 @@ static void read_loan(struct installed_bank *b, int64_t matter_id, uint64_t seq,
 {
     struct matter m;
     assert_ok(matter_get_id(b->f.db, matter_id, &m));
-    assert_ok(loan_facts_read_until_seq(&b->f.bank, b->f.db, bytes_str(m.handle), seq, f));
+    assert_ok(loan_facts_read_up_to_record(&b->f.bank, b->f.db, bytes_str(m.handle), seq, f));
 }
 
 /* wanted: the loan's id, then "source/event@matter" of each record. */
@@ -142,10 +142,10 @@ static void expect_stranger(struct installed_bank *b, bool wanted)
     DEFER(loan_facts_fini) struct loan_facts f = {0};
     struct loan_branch                       lent;
     read_loan(b, 1, UINT64_MAX, &f);
-    assert_int_equal(loan_has_second_borrower(&f), wanted);
-    assert_true(
-        bytes_eq(loan_fact(&f, loan_fact_record(&f, "loan.contract", 0), "borrower.id_number"),
-                 BYTES_LIT(LIN)));
+    assert_int_equal(loan_has_conflicting_borrowers(&f), wanted);
+    assert_true(bytes_eq(loan_field_value(&f, loan_newest_record_of_kind(&f, "loan.contract", 0),
+                                          "borrower.id_number"),
+                         BYTES_LIT(LIN)));
     assert_ok(loan_branch_of(&b->f.bank, b->f.db, 1, &lent));
     assert_string_equal(lent.sub_branch, "青棠支行");
 }
@@ -266,7 +266,7 @@ static void add_suit(struct installed_bank *b, int64_t matter_id, const char *re
     (void)snprintf(by.name, sizeof by.name, "user%d", (int)matter_id);
     (void)snprintf(s.reference, sizeof s.reference, "%s", reference);
     (void)snprintf(f.reference, sizeof f.reference, "%s", reference);
-    assert_ok(buf_add_byte(&s.sealed, 1));
+    assert_ok(buf_add_byte(&s.encrypted_draft, 1));
     assert_ok(buf_add_byte(&f.sealed, 1));
     assert_ok(db_begin(b->f.db));
     assert_ok(account_add(b->f.db, &by));
@@ -277,7 +277,7 @@ static void add_suit(struct installed_bank *b, int64_t matter_id, const char *re
     assert_ok(db_commit(b->f.db));
 }
 
-static enum suit_state state_of(struct installed_bank *b, const char *reference)
+static enum suit_draft_state state_of(struct installed_bank *b, const char *reference)
 {
     DEFER(suit_fini) struct suit s = {0};
     assert_ok(suit_get(b->f.db, bytes_str(reference), &s));

@@ -1,5 +1,5 @@
 /* Who has a part in a loan: by what its records say after their corrections. */
-#include "app/loan/loan_people.h"
+#include "app/loan/loan_party_roles.h"
 
 #include "app/bank_fixture.h"
 #include "app/record/lookup_hash.h"
@@ -31,19 +31,19 @@ static const struct loan_facts facts = {
 
 static struct bank_fixture f;
 
-static bool find_loans(const char *number, enum person_role *role)
+static bool find_loans(const char *number, enum loan_participant_role *role)
 {
-    uint8_t            hash[PERSON_HASH_SIZE];
-    struct loan_person p;
+    uint8_t                    hash[PERSON_HASH_SIZE];
+    struct person_role_in_loan p;
     lookup_hash_person(&f.bank, bytes_str(number), hash);
-    if (!loan_person_find(&f.bank, &facts, hash, &p)) return false;
+    if (!loan_find_person_by_id_hash(&f.bank, &facts, hash, &p)) return false;
     *role = p.role;
     return true;
 }
 
 static void each_has_his_part(void **state)
 {
-    enum person_role role;
+    enum loan_participant_role role;
     (void)state;
     assert_true(find_loans(OWNER, &role) && role == PERSON_OWNER);
     assert_true(find_loans(GUARANTOR, &role) && role == PERSON_GUARANTOR);
@@ -52,7 +52,7 @@ static void each_has_his_part(void **state)
 /* The first record had named the wrong person. */
 static void who_was_named_by_mistake_has_none(void **state)
 {
-    enum person_role role;
+    enum loan_participant_role role;
     (void)state;
     assert_false(find_loans(ANOTHER, &role));
     assert_false(find_loans("", &role));

@@ -64,9 +64,9 @@ static int set_up(void **state)
 static bool unit_reaches(struct bank_fixture *f, const char *unit, int64_t matter_id)
 {
     struct permission_request p = {
-        .act = ACT_SUIT_READ, .role = ROLE_OFFICER, .house = BYTES_LIT(LENDER)};
+        .act = ACT_SUIT_READ, .role = ROLE_OFFICER, .head_branch = BYTES_LIT(LENDER)};
     (void)snprintf(p.unit, sizeof p.unit, "%s", unit);
-    const enum gz_err e = loan_check_scope_and_audit(&f->bank, f->db, &p, matter_id);
+    const enum gz_err e = loan_check_user_access_and_audit(&f->bank, f->db, &p, matter_id);
     assert_true(e == GZ_OK || e == GZ_MISSING);
     return e == GZ_OK;
 }

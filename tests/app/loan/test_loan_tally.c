@@ -1,24 +1,24 @@
 /* When a loan gets tallies, what they hold, and that nothing else notices them. */
-#include "app/loan/loan_tally.h"
+#include "app/loan/completeness_marker.h"
 
 #include <sqlite3.h>
 #include <unistd.h>
 
 #include "app/earlier_fixture.h"
-#include "app/litigation/lists/background_screening.h"
+#include "app/litigation/lists/loan_screening_job.h"
 #include "app/litigation/life_fixture.h"
-#include "app/loan/find_unmatched_records.h"
+#include "app/loan/find_unmatched_loan_records.h"
 #include "app/loan/join_matters.h"
 #include "app/log_fixture.h"
 #include "app/record/intake_closed.h"
-#include "app/record/record_value.h"
+#include "app/record/read_record_field.h"
 #include "app/record/retention.h"
 #include "base/beijing.h"
 #include "litigation/loan_chain.h"
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 #include "store/evidence/search.h"
-#include "store/litigation/screening_queue.h"
-#include "store/litigation/newest_record.h"
+#include "store/litigation/pre_suit_screening_queue.h"
+#include "store/litigation/newest_loan_record.h"
 #include "store/loan_matters.h"
 
 struct desk {
@@ -60,13 +60,15 @@ static size_t count_due_looks(const struct desk *d)
 /* Does what the screening job does, and returns the number of new tallies. */
 static size_t run_job(const struct desk *d)
 {
-    const struct litigation l = {.bank = &d->b->f.bank, .db = d->b->f.db, .settings = d->settings};
-    struct screening_round  looks;
-    struct tally_batch_result tallies;
-    size_t                    n = 0;
+    const struct litigation_context l = {
+        .bank = &d->b->f.bank, .db = d->b->f.db, .settings = d->settings};
+    struct loan_screening_run_result        looks;
+    struct completeness_marker_batch_result tallies;
+    size_t                                  n = 0;
     do {
-        assert_ok(loans_screen_next_batch(&l, settings_hashes_of(d->settings), &looks));
-        assert_ok(loan_tallies_record_due(l.bank, l.db, &tallies));
+        assert_ok(
+            screen_next_batch_of_loans(&l, screening_settings_hashes_of(d->settings), &looks));
+        assert_ok(completeness_markers_record_all_due(l.bank, l.db, &tallies));
         n += tallies.recorded;
     } while (tallies.has_more || count_due_looks(d) > 0);
     return n;
@@ -121,14 +123,14 @@ static void run_sql(const struct desk *d, const char *sql)
 static void use_real_time(const struct installed_bank *b)
 {
     clock_shift_s(0);
-    while (!loan_tally_may_be_recorded(&b->f.bank)) (void)usleep(1000);
+    while (!completeness_marker_may_be_recorded(&b->f.bank)) (void)usleep(1000);
 }
 
 static void tally_now(struct test_loan x, struct record *out)
 {
     char id[ENTRY_ID_SIZE + 1];
     use_real_time(x.b);
-    assert_ok(loan_tally_record(&x.b->f.bank, x.b->f.db, id_of_loan(x), id));
+    assert_ok(completeness_marker_record(&x.b->f.bank, x.b->f.db, id_of_loan(x), id));
     assert_ok(record_get(x.b->f.db, bytes_str(id), out));
 }
 
@@ -214,9 +216,9 @@ static void an_upgrade_or_an_import_is_tallied_on_the_next_morning(void **state)
 
 static void a_destroyed_or_damaged_loan_does_not_block_the_others(void **state)
 {
-    DEFER(desk_fini) struct desk d;
-    struct tally_batch_result    r;
-    char                         id[ENTRY_ID_SIZE + 1];
+    DEFER(desk_fini) struct desk            d;
+    struct completeness_marker_batch_result r;
+    char                                    id[ENTRY_ID_SIZE + 1];
     open_desk(state, "2026-06-30", &d);
     const int64_t gone = id_of_loan(add_defaulted_loan(&d, "HT-1"));
     (void)add_defaulted_loan(&d, "HT-2");
@@ -229,12 +231,12 @@ static void a_destroyed_or_damaged_loan_does_not_block_the_others(void **state)
     run_sql(&d, "UPDATE record SET received_ms = 1 WHERE matter_id = 2 AND seq = 1;"
                 "UPDATE loan_look SET due_ms = 9000000000000");
     set_time(&d, d.day + 7, 7 * 60);
-    do assert_ok(loan_tallies_record_due(&d.b->f.bank, d.b->f.db, &r));
+    do assert_ok(completeness_markers_record_all_due(&d.b->f.bank, d.b->f.db, &r));
     while (r.has_more);
     expect_tallies(x, "07-02#3 07-09#4 ");
-    assert_err(loan_tally_record(&d.b->f.bank, d.b->f.db, gone, id), GZ_BUSY);
+    assert_err(completeness_marker_record(&d.b->f.bank, d.b->f.db, gone, id), GZ_BUSY);
     use_real_time(d.b);
-    assert_err(loan_tally_record(&d.b->f.bank, d.b->f.db, gone, id), GZ_ERASED);
+    assert_err(completeness_marker_record(&d.b->f.bank, d.b->f.db, gone, id), GZ_ERASED);
 }
 
 /* A missed tally cannot be made up for when the record is repaired. */
@@ -258,7 +260,7 @@ static void tallies_end_when_the_bank_accepts_no_more_records(void **state)
     open_desk(state, "2026-06-30", &d);
     const struct test_loan x = add_defaulted_loan(&d, "HT-1");
     live_through(&d, "2026-07-02");
-    intake_close_permanently();
+    stop_accepting_records_permanently();
     live_through(&d, "2026-07-10");
     expect_tallies(x, "07-02#3 ");
 }
@@ -269,14 +271,14 @@ static void expect_field(const struct desk *d, const struct record *r, const cha
                          struct bytes expected)
 {
     DEFER(buf_fini) struct buf text = {0};
-    assert_ok(record_value_read(&d->b->f.bank, d->b->f.db, r->id, field, &text));
+    assert_ok(record_read_field_value(&d->b->f.bank, d->b->f.db, r->id, field, &text));
     assert_true(bytes_eq(buf_bytes(&text), expected));
 }
 
 static uint64_t news_behind(struct test_loan x, uint64_t seq)
 {
-    struct newest_record news;
-    assert_ok(newest_record_after(x.b->f.db, id_of_loan(x), seq, &news));
+    struct newest_loan_record news;
+    assert_ok(newest_suit_relevant_record_after(x.b->f.db, id_of_loan(x), seq, &news));
     return news.seq;
 }
 
@@ -300,9 +302,9 @@ static void a_tally_names_the_end_of_each_joined_matter(void **state)
     tally_now(x, &tally);
     assert_true(tally.matter_id == 1 && tally.seq == 3);
     assert_ok(matter_get_id(d.b->f.db, 2, &joined));
-    struct group_last_record line = {.seq = 3, .fingerprint = joined.last_fingerprint};
-    memcpy(line.handle, joined.handle, sizeof line.handle);
-    assert_ok(group_last_record_encode(&line, &expected));
+    struct record_group_newest_record line = {.seq = 3, .fingerprint = joined.last_fingerprint};
+    memcpy(line.group_id, joined.handle, sizeof line.group_id);
+    assert_ok(record_group_newest_record_encode(&line, &expected));
     expect_field(&d, &tally, "matters", buf_bytes(&expected));
     expect_field(&d, &tally, "contract_no", BYTES_LIT("HT-1"));
     assert_true(news_behind(x, 4) == 5 && news_behind(x, 5) == 0);
@@ -338,7 +340,7 @@ static void a_tally_is_no_news_of_its_loan(void **state)
     DEFER(record_fini) struct record tally = {0};
     DEFER(loan_facts_fini) struct loan_facts f = {0};
     struct retention                         before, after;
-    struct newest_record                     newest;
+    struct newest_loan_record                newest;
     const char                              *why;
     open_desk(state, "2026-06-20", &d);
     const struct test_loan x = add_defaulted_loan(&d, "HT-1");
@@ -352,13 +354,13 @@ static void a_tally_is_no_news_of_its_loan(void **state)
     assert_int_equal(count_of(&d, "SELECT " LOAN_REVISION("?1")), 2);
     assert_ok(retention_of_loan(&d.b->f.bank, d.b->f.db, 1, &after));
     assert_true(after.until_ms == before.until_ms && after.records == 3);
-    assert_ok(newest_record_until(d.b->f.db, 1, INT64_MAX, &newest));
+    assert_ok(newest_record_received_until(d.b->f.db, 1, INT64_MAX, &newest));
     assert_true(newest.seq == 2 && news_behind(x, 2) == 0);
     record_repayment(x, "2026-06-22", "1.00", "0.00", "");
     assert_ok(loan_facts_read_with_unpublished(&d.b->f.bank, d.b->f.db, true, BYTES_LIT("HT-1"), &f,
                                                &why));
     assert_true(f.rows.records_n == 3 && f.rows.unpublished == 3);
-    assert_true(loan_facts_newest_seq(&f) == 4 && news_behind(x, 2) == 4);
+    assert_true(loan_facts_newest_record_seq(&f) == 4 && news_behind(x, 2) == 4);
 }
 
 static void a_tally_of_a_loan_without_a_contract_is_not_unmatched(void **state)
@@ -371,7 +373,7 @@ static void a_tally_of_a_loan_without_a_contract_is_not_unmatched(void **state)
     tally_now(x, &tally);
     expect_field(&d, &tally, "contract_no", BYTES_LIT("HT-1"));
     for (bool did = true; did;)
-        assert_ok(unmatched_check_next_batch(&d.b->f.bank, d.b->f.db, INT64_MAX, &did));
+        assert_ok(unmatched_records_check_next_batch(&d.b->f.bank, d.b->f.db, INT64_MAX, &did));
     assert_int_equal(count_of(&d, "SELECT count(*) FROM stray WHERE loan_id = ?"), 1);
 }
 

@@ -41,14 +41,14 @@ static struct customer_loan_summary read_loan(struct stored_screening_report tol
                                                .records_n = COUNT_OF(records) - !told.has_plan,
                                                .unpublished = told.unpublished}};
     struct customer_loan_summary loan;
-    assert_ok(customer_loan_summary_read(&f, NULL, (struct date){2026, 3, 2}, &loan));
+    assert_ok(customer_loan_summary_as_of_today(&f, NULL, (struct date){2026, 3, 2}, &loan));
     assert_int_equal(loan.overdue_since.year, 0);
     return loan;
 }
 
 static bool reaches_today(struct stored_screening_report told)
 {
-    return read_loan(told).reaches_today;
+    return read_loan(told).is_up_to_date;
 }
 
 static void an_open_note_needs_its_plan_and_no_word_against_it(void **state)

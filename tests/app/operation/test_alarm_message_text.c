@@ -2,15 +2,15 @@
 #include "app/operation/alarm_message_text.h"
 
 #include "check.h"
-#include "compliance/role.h"
+#include "compliance/user_roles.h"
 
 static void a_digest_counts_what_does_not_fit(void **state)
 {
-    DEFER(buf_fini) struct buf subject = {0}, text = {0};
-    const struct alarm         away = {ALARM_COURT_AWAY, "court-high", .level = ALARM_ORANGE};
-    const struct alarm_line    line = {&away, 1U << ROLE_OPERATOR | 1U << ROLE_CHIEF, true};
-    const struct alarm_line    lines[] = {line, line, line};
-    const struct alarm_digest  d = {"https://b.example", lines, COUNT_OF(lines), 400};
+    DEFER(buf_fini) struct buf      subject = {0}, text = {0};
+    const struct alarm              away = {ALARM_COURT_AWAY, "court-high", .level = ALARM_ORANGE};
+    const struct alarm_digest_entry line = {&away, 1U << ROLE_OPERATOR | 1U << ROLE_CHIEF, true};
+    const struct alarm_digest_entry lines[] = {line, line, line};
+    const struct alarm_digest       d = {"https://b.example", lines, COUNT_OF(lines), 400};
     (void)state;
     assert_ok(alarm_digest_write(&d, &subject, &text));
     assert_true(
@@ -26,11 +26,11 @@ static void a_digest_counts_what_does_not_fit(void **state)
 
 static void the_court_names_commands_instead_of_links(void **state)
 {
-    DEFER(buf_fini) struct buf subject = {0}, text = {0};
-    const struct alarm         away = {ALARM_COURT_AWAY, "court-high", .level = ALARM_ORANGE};
-    const struct alarm_line    line = {&away, 1U << ROLE_OPERATOR, false};
-    const struct alarm_line    lines[] = {line, line, line};
-    const struct alarm_digest  d = {NULL, lines, COUNT_OF(lines), 400};
+    DEFER(buf_fini) struct buf      subject = {0}, text = {0};
+    const struct alarm              away = {ALARM_COURT_AWAY, "court-high", .level = ALARM_ORANGE};
+    const struct alarm_digest_entry line = {&away, 1U << ROLE_OPERATOR, false};
+    const struct alarm_digest_entry lines[] = {line, line, line};
+    const struct alarm_digest       d = {NULL, lines, COUNT_OF(lines), 400};
     (void)state;
     assert_ok(alarm_digest_write(&d, &subject, &text));
     assert_ok(buf_add_byte(&text, 0));

@@ -1,7 +1,7 @@
 #include <errno.h>
 
 #include "app/operation/backup_runner.h"
-#include "app/operation/backup_plan.h"
+#include "app/operation/backup_file_plan.h"
 #include "app/operation/restore_backup.h"
 #include "base/beijing.h"
 #include "folder_fixture.h"
@@ -10,9 +10,9 @@
 
 enum { HOUR_S = 3600, DAY_S = 24 * HOUR_S, HALF_PAST_THREE = 210 };
 
-static _Atomic bool         never;
-static struct backup_source source;
-static struct config       *config;
+static _Atomic bool              never;
+static struct process_to_back_up source;
+static struct config            *config;
 
 static void put_file(const char *name, const char *text)
 {
@@ -42,10 +42,10 @@ static int set_up_node(void **state)
                               "listen_port: 1\nlog_key: ./log.pem\nwitness_key: witness.pem\n"
                               "submitted: submitted\noutside_witnesses: [\"甲: 乙\"]\n");
     assert_ok(config_read(in_folder("old/node.yaml"), node_config, node_config_n, &config, &why));
-    source = (struct backup_source){.own = {BACKUP_NODE, "court.yt", "ab", 0, 0},
-                                    .config = config,
-                                    .readers.keys_n = 1,
-                                    .is_over = &never};
+    source = (struct process_to_back_up){.label = {BACKUP_NODE, "court.yt", "ab", 0, 0},
+                                         .config = config,
+                                         .readers.keys_n = 1,
+                                         .is_stopping = &never};
     const char *pem = in_folder("old/witness.pem");
     assert_ok(signer_create(pem, SUITE_GM, KEY_WITNESS, BYTES_LIT("w"), &key));
     assert_ok(signer_open(pem, SUITE_GM, KEY_WITNESS, BYTES_LIT("w"), &source.signer));
@@ -62,12 +62,12 @@ static int tear_down_node(void **state)
 }
 #define NODE_TEST(name) cmocka_unit_test_setup_teardown(name, set_up_node, tear_down_node)
 
-static enum gz_err make_backup(struct backup_make_result *made)
+static enum gz_err make_backup(struct created_backup *made)
 {
     DEFER(buf_fini) struct buf why = {0};
     char                       shelf[512];
     (void)snprintf(shelf, sizeof shelf, "%s", in_folder("shelf"));
-    const enum gz_err e = backup_make(&source, shelf, made, &why);
+    const enum gz_err e = backup_create(&source, shelf, made, &why);
     assert_true((e == GZ_OK) == (why.n == 0));
     return e;
 }
@@ -76,9 +76,10 @@ static enum gz_err restore_as_new(const char *file)
 {
     DEFER(buf_fini) struct buf                         why = {0};
     DEFER(restored_backup_fini) struct restored_backup r = RESTORED_BACKUP_NONE;
-    const struct restore_options                       o = {
-                              .file = file, .folder = in_folder("new"), .key = in_folder("safe")};
-    const enum gz_err e = restore_backup(&o, &r, &why);
+    const struct backup_restore_options                o = {.backup_path = file,
+                                                            .target_folder = in_folder("new"),
+                                                            .private_key_path = in_folder("safe")};
+    const enum gz_err                                  e = restore_backup(&o, &r, &why);
     assert_true(exists(in_folder("new")) == (e == GZ_OK));
     return e;
 }
@@ -87,7 +88,7 @@ static void a_node_comes_back_at_another_place(void **state)
 {
     DEFER(config_free) struct config *c = NULL;
     DEFER(buf_fini) struct buf        why = {0};
-    struct backup_make_result         made;
+    struct created_backup             made;
     (void)state;
     assert_ok(make_backup(&made));
     assert_ok(restore_as_new(made.path));
@@ -108,8 +109,8 @@ static void a_node_comes_back_at_another_place(void **state)
 
 static void a_failing_disk_leaves_nothing(void **state)
 {
-    struct backup_make_result made;
-    uint64_t                  n = 0;
+    struct created_backup made;
+    uint64_t              n = 0;
     (void)state;
     for (enum gz_err e = GZ_IO; e != GZ_OK; n++) {
         file_fault_set(FILE_FAULT_ANY, n, ENOSPC);
@@ -133,7 +134,7 @@ static void no_path_leaves_the_folder(void **state)
     static const char *const places[] = {"../out", "a/../../out", "/", "a//b", ".", ""};
     char                     label[BACKUP_LABEL_SIZE];
     (void)state;
-    backup_label_encode(&source.own, label);
+    backup_label_encode(&source.label, label);
     for (size_t i = 0; i < 2 * COUNT_OF(places); i++) {
         DEFER(buf_fini) struct buf            file = {0}, plain = {0};
         DEFER(envelope_free) struct envelope *e = NULL;
@@ -141,8 +142,8 @@ static void no_path_leaves_the_folder(void **state)
         const uint8_t head[] = {i % 2 == 0 ? 'F' : 'D', 0, 0, 0, (uint8_t)strlen(place)};
         assert_ok(buf_add(&plain, BYTES_OF(head)));
         assert_ok(buf_add_str(&plain, place));
-        assert_ok(envelope_new(&source.readers, BACKUP_KIND, label, &e, &file));
-        assert_ok(envelope_encrypt_piece(e, buf_bytes(&plain), ENVELOPE_MORE, &file));
+        assert_ok(envelope_begin_encryption(&source.readers, BACKUP_KIND, label, &e, &file));
+        assert_ok(envelope_encrypt_piece(e, buf_bytes(&plain), ENVELOPE_NOT_LAST, &file));
         assert_ok(file_replace(in_folder("made-up"), buf_bytes(&file), 0600));
         char made_up[512];
         (void)snprintf(made_up, sizeof made_up, "%s", in_folder("made-up"));
@@ -159,23 +160,26 @@ static void every_path_of_a_configuration_has_its_way(void **state)
     (void)state;
     for (size_t t = 0; t < COUNT_OF(tables); t++)
         for (const struct config_row *r = tables[t]; r < tables[t] + counts[t]; r++)
-            if (r->type == CONFIG_PATH && !backup_plan_has_rule(r->name))
+            if (r->type == CONFIG_PATH && !backup_plan_knows_path_setting(r->name))
                 fail_msg("backup_plan.c does not say what becomes of %s", r->name);
 }
 
 static void daily_weekly_and_after_new_master_keys(void **state)
 {
     const int64_t       at = beijing_midnight((struct date){2027, 3, 1}).s + HALF_PAST_THREE * 60;
-    struct backup_state s = {.shelved_s = at + 5, .shelved_generation = 1, .tested_s = at + 9};
+    struct backup_state s = {
+        .folder_backup_s = at + 5, .folder_backup_generation = 1, .tested_s = at + 9};
     (void)state;
-    assert_int_equal(backup_task_due_at(&s, 1, HALF_PAST_THREE, at + DAY_S - 1),
+    assert_int_equal(backup_task_due_now(&s, 1, HALF_PAST_THREE, at + DAY_S - 1),
                      BACKUP_NOTHING_DUE);
-    assert_int_equal(backup_task_due_at(&s, 1, HALF_PAST_THREE, at + DAY_S), BACKUP_MAKE_DUE);
-    assert_int_equal(backup_task_due_at(&s, 2, HALF_PAST_THREE, at + 60), BACKUP_MAKE_DUE);
-    assert_int_equal(backup_task_due_at(&s, 1, HALF_PAST_THREE, at - 2 * DAY_S), BACKUP_MAKE_DUE);
-    s.shelved_s += 7 * DAY_S;
-    assert_int_equal(backup_task_due_at(&s, 1, HALF_PAST_THREE, s.shelved_s), BACKUP_NOTHING_DUE);
-    assert_int_equal(backup_task_due_at(&s, 1, HALF_PAST_THREE, s.shelved_s + 4), BACKUP_CHECK_DUE);
+    assert_int_equal(backup_task_due_now(&s, 1, HALF_PAST_THREE, at + DAY_S), BACKUP_MAKE_DUE);
+    assert_int_equal(backup_task_due_now(&s, 2, HALF_PAST_THREE, at + 60), BACKUP_MAKE_DUE);
+    assert_int_equal(backup_task_due_now(&s, 1, HALF_PAST_THREE, at - 2 * DAY_S), BACKUP_MAKE_DUE);
+    s.folder_backup_s += 7 * DAY_S;
+    assert_int_equal(backup_task_due_now(&s, 1, HALF_PAST_THREE, s.folder_backup_s),
+                     BACKUP_NOTHING_DUE);
+    assert_int_equal(backup_task_due_now(&s, 1, HALF_PAST_THREE, s.folder_backup_s + 4),
+                     BACKUP_CHECK_DUE);
 }
 
 int main(void)

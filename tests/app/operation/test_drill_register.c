@@ -1,5 +1,5 @@
 /* Which reports of drills are recorded, and from when the age of each counts. */
-#include "app/operation/drill_register.h"
+#include "app/operation/emergency_drills.h"
 
 #include "app/bank_fixture.h"
 #include "base/beijing.h"
@@ -34,10 +34,10 @@ static enum gz_err record_drill(struct bank_fixture *f, const char *name, int da
 /* Each time as a process that has just started. */
 static void measure_on_day(struct bank_fixture *f, int day)
 {
-    struct stored_json kept;
-    assert_ok(stored_json_open(f->folder, "drills.json", &kept));
+    struct file_backed_json kept;
+    assert_ok(file_backed_json_open(f->folder, "drills.json", &kept));
     assert_ok(drills_update_age_metric(f->db, &kept, time_of_day(day)));
-    stored_json_close(&kept);
+    file_backed_json_close(&kept);
 }
 
 static bool is_overdue(const char *name)

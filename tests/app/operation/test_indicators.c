@@ -4,8 +4,8 @@
 #include "base/beijing.h"
 #include "metric_fixture.h"
 #include "store/litigation/filing.h"
-#include "store/litigation/suit.h"
-#include "store/people/account.h"
+#include "store/litigation/suit_table.h"
+#include "store/people/user_account.h"
 #include "store/robot/robot_task.h"
 #include "store/store_fixture.h"
 
@@ -63,14 +63,16 @@ static void each_record_counts_once_and_the_oldest_that_waits_is_known(void **st
     assert_true(metrics_have("alarm{code=\"publish_slow\",level=\"red\",subject=\"publish_s"));
 }
 
-static void add_ended_tasks(int64_t matter_id, enum robot_state state, int64_t at_s, int n)
+static void add_ended_tasks(int64_t matter_id, enum robot_task_state state, int64_t at_s, int n)
 {
     assert_ok(db_begin(db));
     for (int i = 0; i < n; i++) {
         DEFER(robot_task_fini)
-        struct robot_task t = {
-            .matter_id = matter_id, .flow = "ledger", .state = state, .ended_ms = at_s * 1000};
-        assert_ok(buf_add_str(&t.sealed, "sealed"));
+        struct robot_task t = {.matter_id = matter_id,
+                               .script_name = "ledger",
+                               .state = state,
+                               .ended_ms = at_s * 1000};
+        assert_ok(buf_add_str(&t.encrypted_data, "sealed"));
         assert_ok(robot_task_add(db, &t));
     }
     assert_ok(db_commit(db));

@@ -7,8 +7,8 @@
 
 #include "app/open_vaults.h"
 #include "app/operation/journal.h"
-#include "app/operation/journal_file.h"
-#include "app/operation/journal_replay.h"
+#include "app/operation/backup_journal_file.h"
+#include "app/operation/backup_journal_replay.h"
 #include "folder_fixture.h"
 #include "host/signer.h"
 #include "store/db/statement.h"
@@ -17,16 +17,16 @@
 
 enum { KIB = 1024, BALLAST = 2048 * KIB, TICK_MS = 5, WAIT_MS = 60 * 1000, HANG_MS = 200 };
 
-static struct db                   *db;
-static struct vault                *vaults[SIDES];
-static struct key                   reader;
-static struct unwrap_key           *reader_key;
-static struct journal_backup_link   mark;
-static struct journal_replay_result laid;
-static struct journal_paths         live, restored;
-static int64_t                      tick_ms, patience_ms;
-static uint64_t                     dice;
-static char                         said[1024];
+static struct db                          *db;
+static struct vault                       *vaults[SIDES];
+static struct key                          reader;
+static struct unwrap_key                  *reader_key;
+static struct backup_start_and_end_files   mark;
+static struct backup_journal_replay_result laid;
+static struct backup_journal_source_paths  live, restored;
+static int64_t                             tick_ms, patience_ms;
+static uint64_t                            dice;
+static char                                said[1024];
 
 static uint64_t roll_dice(uint64_t sides)
 {
@@ -73,13 +73,13 @@ __attribute__((format(printf, 1, 2))) static void run_shell(const char *format, 
     assert_int_equal(system(command), 0);
 }
 
-static void name_paths(const char *where, struct journal_paths *out)
+static void name_paths(const char *where, struct backup_journal_source_paths *out)
 {
     static const char *const roots[] = {"vault", "identity", "handed-in"};
     for (size_t i = 0; i < WAL_TAIL_FILES; i++)
         snprintf(out->databases[i], PATH_MAX, "%s/%s/db%zu", folder, where, i);
     for (size_t i = 0; i < JOURNAL_ROOTS; i++)
-        snprintf(out->roots[i], PATH_MAX, "%s/%s/%s", folder, where, roots[i]);
+        snprintf(out->data_folders[i], PATH_MAX, "%s/%s/%s", folder, where, roots[i]);
 }
 
 static void open_database(const char *owner)
@@ -87,14 +87,14 @@ static void open_database(const char *owner)
     DEFER(buf_fini) struct buf why = {0};
     assert_ok(db_open(live.databases[0], &db, &why));
     assert_ok(db_join_identity(db, live.databases[1], &why));
-    const struct journal_options o = {.folder = in_folder("far"),
-                                      .owner = owner,
-                                      .paths = live,
-                                      .readers = {1, {reader}, NULL},
-                                      .tick_ms = tick_ms,
-                                      .patience_ms = patience_ms};
-    assert_ok(owner == NULL ? journal_mark_bypassed(live.databases[0])
-                            : journal_attach(db, &o, &why));
+    const struct backup_journal_options o = {.folder = in_folder("far"),
+                                             .owner = owner,
+                                             .paths = live,
+                                             .readers = {1, {reader}, NULL},
+                                             .tick_ms = tick_ms,
+                                             .timeout_ms = patience_ms};
+    assert_ok(owner == NULL ? backup_journal_request_full_scan(live.databases[0])
+                            : backup_journal_attach_to_db(db, &o, &why));
 }
 
 static void open_as(const char *owner)
@@ -102,8 +102,8 @@ static void open_as(const char *owner)
     DEFER(buf_fini) struct buf why = {0};
     open_database(owner);
     const struct vault_options o[SIDES] = {
-        {.folder = live.roots[0], .master = {.path = in_folder("master0")}},
-        {.folder = live.roots[1], .master = {.path = in_folder("master1")}}};
+        {.folder = live.data_folders[0], .master = {.path = in_folder("master0")}},
+        {.folder = live.data_folders[1], .master = {.path = in_folder("master1")}}};
     assert_ok(vaults_open(o, db, vaults, &why));
 }
 
@@ -174,26 +174,26 @@ static void make_backup(void)
     DEFER(buf_fini) struct buf why = {0};
     char                       text[JOURNAL_BACKUP_LINK_TEXT_SIZE];
     run_shell("rm -rf backup && mkdir backup");
-    assert_ok(journal_mark_backup_start(db, &mark, &why));
+    assert_ok(backup_journal_mark_backup_start(db, &mark, &why));
     assert_ok(commit_rows(db_begin));
     assert_ok(commit_rows(db_begin_early));
     copy_database(db, "backup/db0");
     copy_database(db->identity, "backup/db1");
-    assert_ok(journal_mark_backup_end(db, &mark, &why));
+    assert_ok(backup_journal_mark_backup_end(db, &mark, &why));
     assert_ok(commit_rows(db_begin));
     run_shell("cp -a live/vault live/identity live/handed-in backup/");
-    assert_ok(journal_drop_files_before_backup(db, &mark, &why));
-    journal_backup_link_encode(&mark, text);
-    assert_ok(journal_backup_link_decode(bytes_str(text), &mark));
+    assert_ok(backup_journal_drop_pre_backup_files(db, &mark, &why));
+    backup_start_and_end_files_encode(&mark, text);
+    assert_ok(backup_start_and_end_files_decode(bytes_str(text), &mark));
 }
 
-static enum gz_err restore_from(const char *journal, enum journal_gap_policy rule)
+static enum gz_err restore_from(const char *journal, enum backup_journal_gap_policy rule)
 {
     DEFER(buf_fini) struct buf why = {0};
     run_shell("rm -rf restored && cp -a backup restored");
-    const struct journal_replay_options l = {in_folder(journal), reader_key, mark,
-                                             &restored,          rule,       false};
-    const enum gz_err                   e = journal_replay(&l, &laid, &why);
+    const struct backup_journal_replay_options l = {in_folder(journal), reader_key, mark,
+                                                    &restored,          rule,       false};
+    const enum gz_err                          e = backup_journal_replay(&l, &laid, &why);
     assert_true((e != GZ_OK || laid.has_gap) == (why.n > 0));
     snprintf(said, sizeof said, "%.*s", (int)why.n, why.n > 0 ? (const char *)why.p : "");
     return e;
@@ -246,7 +246,7 @@ static uint64_t journal_size(void)
     char                                       path[PATH_MAX];
     struct stat                                s;
     uint64_t                                   size = 0;
-    assert_ok(journal_file_list(in_folder("far"), &files));
+    assert_ok(backup_journal_list_files(in_folder("far"), &files));
     for (int i = 0; i < files.n; i++) {
         assert_ok(path_join(in_folder("far"), files.entries[i]->d_name, path, sizeof path));
         assert_int_equal(stat(path, &s), 0);
@@ -273,9 +273,9 @@ static int set_up(void **state)
                    "INSERT INTO t VALUES (0, randomblob(2048 * 1024))");
     run_sql(db->identity->c, "CREATE TABLE t (id INTEGER PRIMARY KEY, x BLOB)");
     assert_ok(db_commit(db));
-    assert_false(journal_health(db).is_backed);
+    assert_false(backup_journal_get_health(db).has_backup);
     make_backup();
-    assert_true(journal_health(db).is_backed);
+    assert_true(backup_journal_get_health(db).has_backup);
     return 0;
 }
 
@@ -346,9 +346,10 @@ static void crash_process(void)
 static void await_health(bool is_well)
 {
     const int64_t end = clock_monotonic_ms() + WAIT_MS;
-    while ((journal_health(db).trouble == NULL) != is_well && clock_monotonic_ms() < end)
+    while ((backup_journal_get_health(db).error_text == NULL) != is_well &&
+           clock_monotonic_ms() < end)
         usleep(1000);
-    assert_true((journal_health(db).trouble == NULL) == is_well);
+    assert_true((backup_journal_get_health(db).error_text == NULL) == is_well);
 }
 
 static void fail_disk(void)
@@ -451,7 +452,7 @@ static void it_is_sealed_and_synced_before_the_commit_returns(void **state)
     assert_ok(db_begin(db));
     run_sql(db->c, "INSERT INTO t VALUES (99, 'a borrower of Yunting')");
     assert_ok(db_commit(db));
-    assert_ok(journal_file_path(in_folder("far"), mark.last.number, path));
+    assert_ok(backup_journal_file_path(in_folder("far"), mark.last.number, path));
     assert_int_equal(stat(path, &s), 0);
     assert_int_equal(synced_size, s.st_size);
     assert_false(file_contains(path, BYTES_LIT("Yunting")));
@@ -530,13 +531,13 @@ static void a_gap_is_said(void **state)
 
 static void it_is_laid_only_over_its_backup_and_by_its_key(void **state)
 {
-    const struct journal_backup_link older = mark;
+    const struct backup_start_and_end_files older = mark;
     (void)state;
     make_backup();
-    const struct journal_backup_link newer = mark;
+    const struct backup_start_and_end_files newer = mark;
     mark = older;
     assert_err(restore_from("far", JOURNAL_REFUSE_GAP), GZ_CORRUPT);
-    mark = (struct journal_backup_link){0};
+    mark = (struct backup_start_and_end_files){0};
     assert_err(restore_from("far", JOURNAL_REFUSE_GAP), GZ_MISSING);
     mark = newer;
     assert_err(restore_from("nowhere", JOURNAL_REFUSE_GAP), GZ_MISSING);
@@ -577,10 +578,10 @@ static void an_empty_folder_is_no_journal_until_somebody_says_so(void **state)
     commit_original();
     assert_all_is_restored();
     run_shell("rm -r far && mkdir far");
-    assert_ok(journal_renew(db, &why));
-    assert_err(journal_drop_files_before_backup(db, &mark, &why),
+    assert_ok(backup_journal_start_over(db, &why));
+    assert_err(backup_journal_drop_pre_backup_files(db, &mark, &why),
                GZ_IO); /* a backup that was under way */
-    assert_false(journal_health(db).is_backed);
+    assert_false(backup_journal_get_health(db).has_backup);
     commit_original();
     assert_err(restore_from("far", JOURNAL_REFUSE_GAP), GZ_CORRUPT);
     make_backup();
@@ -604,7 +605,7 @@ static void another_owner_does_not_share_the_folder(void **state)
     run_shell("rm -r live/db0" JOURNAL_STATE_SUFFIX);
     open_database("court b");
     assert_err(db_begin(db), GZ_BUSY);
-    assert_non_null(strstr(journal_health(db).trouble, "请分别使用不同的目录"));
+    assert_non_null(strstr(backup_journal_get_health(db).error_text, "请分别使用不同的目录"));
 }
 
 /* A machine that was set back to a snapshot: its history counts, and the other is told of. */
@@ -621,7 +622,7 @@ static void two_histories_are_not_mixed(void **state)
     open_as("bank a");
     commit_at_once();
     assert_all_is_restored();
-    assert_true(laid.replaced >= 5);
+    assert_true(laid.superseded_writes >= 5);
 }
 
 /* Somebody has started a restored copy with the same journal_folder, while the true one runs. */
@@ -629,8 +630,8 @@ static void a_copy_beside_the_true_one_is_noticed(void **state)
 {
     (void)state;
     assert_all_is_restored();
-    const struct journal_paths own = live;
-    struct db                 *true_one = db;
+    const struct backup_journal_source_paths own = live;
+    struct db                               *true_one = db;
     live = restored;
     open_database("bank a");
     commit_at_once();

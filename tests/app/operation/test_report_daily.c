@@ -1,10 +1,10 @@
 /* Which day's report is due when, and what a day's tally makes of several processes. */
-#include "app/operation/report_daily.h"
+#include "app/operation/daily_operations_report.h"
 
 #include "app/bank_fixture.h"
-#include "app/operation/report_metric_totals.h"
+#include "app/operation/daily_metric_totals.h"
 #include "host/json_ref.h"
-#include "host/metric.h"
+#include "host/metric_registry.h"
 #include "store/operation/metric_queries.h"
 
 /* "2027-03-01T00:10:00" */
@@ -17,7 +17,7 @@ static struct time time_in_beijing(const char *when)
     return t;
 }
 
-static int count_reports_made(struct daily_report *d, struct db *db, const char *when)
+static int count_reports_made(struct daily_report_state *d, struct db *db, const char *when)
 {
     int         n = 0;
     enum gz_err e;
@@ -28,9 +28,9 @@ static int count_reports_made(struct daily_report *d, struct db *db, const char 
 
 static void each_day_has_one_report_from_ten_past_midnight_on(void **state)
 {
-    struct bank_fixture f;
-    struct daily_report d = {.bank = &f.bank};
-    struct date         last;
+    struct bank_fixture       f;
+    struct daily_report_state d = {.bank = &f.bank};
+    struct date               last;
     (void)state;
     fixture_init(&f);
     f.bank.folder = f.folder;
@@ -57,14 +57,14 @@ static void a_day_has_what_happened_on_it(void **state)
     DEFER(json_unref) json_t *day = json_object();
     (void)state;
     metric_add(METRIC_SIGN_IN_FAILURES, "bank", "", 5);
-    DEFER(json_unref) json_t *yesterday = report_sample_metrics_and_alarms();
+    DEFER(json_unref) json_t *yesterday = take_metrics_and_alarms_sample();
     metric_add(METRIC_SIGN_IN_FAILURES, "bank", "", 2);
     metric_set(METRIC_USERS, "", 9);
-    DEFER(json_unref) json_t *morning = report_sample_metrics_and_alarms();
+    DEFER(json_unref) json_t *morning = take_metrics_and_alarms_sample();
     metric_set(METRIC_USERS, "", 8);
-    DEFER(json_unref) json_t *evening = report_sample_metrics_and_alarms();
-    assert_ok(report_metric_totals_add(day, yesterday, morning));
-    assert_ok(report_metric_totals_add(day, morning, evening));
+    DEFER(json_unref) json_t *evening = take_metrics_and_alarms_sample();
+    assert_ok(daily_metric_totals_add_sample(day, yesterday, morning));
+    assert_ok(daily_metric_totals_add_sample(day, morning, evening));
     DEFER(json_unref)
     json_t *wanted = json_pack("{s:{s:i, s:i}, s:{s:i, s:i, s:i, s:i}}",
                                "sign_in_failures_total:bank", "decimals", 0, "growth", 2, "users",

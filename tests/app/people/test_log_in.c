@@ -1,5 +1,5 @@
 /* Who logs in: the right password alone, and guessing takes longer and longer. */
-#include "app/people/log_in.h"
+#include "app/people/password_check.h"
 
 #include "store/store_fixture.h"
 
@@ -18,7 +18,7 @@ static void add_person(void)
 static enum gz_err try_at(int64_t s, struct bytes name, struct bytes password, int64_t *wait_s)
 {
     struct account a;
-    return log_in(db, name, password, (struct time){s, 0}, &a, wait_s);
+    return verify_login_and_password(db, name, password, (struct time){s, 0}, &a, wait_s);
 }
 
 static void guessing_is_slow(void **state)
@@ -47,7 +47,7 @@ static void who_is_disabled_stays_out(void **state)
     assert_ok(account_get(db, BYTES_LIT("yu"), &a));
     a.is_disabled = true;
     assert_ok(db_begin(db));
-    assert_ok(account_set(db, &a));
+    assert_ok(account_update(db, &a));
     assert_ok(db_commit(db));
     assert_err(try_at(100, BYTES_LIT("yu"), right, &wait_s), GZ_DENIED);
 }

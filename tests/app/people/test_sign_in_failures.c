@@ -2,14 +2,14 @@
 #include "app/people/sign_in_failures.h"
 
 #include "check.h"
-#include "host/client_network.h"
+#include "host/client_ip_network.h"
 
 static const struct failure_limit limit = {3, 100};
 static struct sign_in_failures    failures;
 
 static uint64_t network(const char *address)
 {
-    return client_network_of(bytes_str(address));
+    return client_ip_network_id(bytes_str(address));
 }
 
 static void fail_at(uint64_t from, int64_t now_s)

@@ -1,5 +1,5 @@
 /* What a robot did not understand or did not find reaches the collected result, with its place. */
-#include "app/robot/result_to_collected_data.h"
+#include "app/robot/robot_result_conversion.h"
 
 #include "check.h"
 #include "host/json_member.h"
@@ -8,15 +8,15 @@
 static json_t *unknown_of(const char *result_text)
 {
     static const char table[] = "地址: {有效: [有效], 经常居住地: [居住地址]}";
-    DEFER(suit_terms_free) struct suit_terms *terms = NULL;
-    DEFER(buf_fini) struct buf                why = {0};
-    DEFER(json_unref) json_t                 *result = json_loads(result_text, 0, NULL);
-    DEFER(json_unref) json_t                 *list = json_array();
+    DEFER(suit_vocabulary_free) struct suit_vocabulary *terms = NULL;
+    DEFER(buf_fini) struct buf                          why = {0};
+    DEFER(json_unref) json_t                           *result = json_loads(result_text, 0, NULL);
+    DEFER(json_unref) json_t                           *list = json_array();
     assert_non_null(result);
-    assert_ok(suit_terms_new("t", bytes_str(table), &terms, &why));
-    const struct cards c = {terms, list, json_array()};
+    assert_ok(suit_vocabulary_parse("t", bytes_str(table), &terms, &why));
+    const struct collected_page_data_output c = {terms, list, json_array()};
     assert_ok(collected_data_add_task_result(&c, "信贷台账", result));
-    return c.unknown;
+    return c.unconverted_values;
 }
 
 static void remarks_keep_page_label_and_row(void **state)

@@ -1,17 +1,17 @@
 /* When a robot may go to a court's site, how often, and when a task comes up again: at instants
  * that the test names, in the calendar of data/legal/rest-days.tbl. */
-#include "app/robot/robot_worker_calls.h"
-#include "app/robot/robot_traces.h"
+#include "app/robot/robot_worker_api.h"
+#include "app/robot/robot_step_and_file_storage.h"
 
 #include "app/bank_fixture.h"
-#include "app/robot/robot_accounts.h"
+#include "app/robot/robot_accounts_and_permissions.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "log/comeback.h"
 #include "store/evidence/matter.h"
 #include "store/litigation/filing.h"
 #include "store/litigation/website_filing.h"
-#include "store/litigation/suit.h"
+#include "store/litigation/suit_table.h"
 
 #define SITE     "法院立案网站"
 #define LEDGER   "信贷台账"
@@ -36,14 +36,14 @@ static struct time seconds_after(struct time t, int64_t s)
 
 static void permit_site(int opens, int closes, bool is_every_day, uint64_t per_hour)
 {
-    struct robot_permission p = {.system = SITE,
-                                 .document = "1号",
-                                 .by = "test",
-                                 .opens = opens,
-                                 .closes = closes,
-                                 .is_every_day = is_every_day,
-                                 .per_hour = per_hour};
-    assert_ok(robot_permission_store(&office, &p));
+    struct robot_website_permission p = {.system = SITE,
+                                         .permit_reference = "1号",
+                                         .entered_by = "test",
+                                         .from_minute = opens,
+                                         .until_minute = closes,
+                                         .is_every_day = is_every_day,
+                                         .visits_per_hour = per_hour};
+    assert_ok(robot_store_court_permission(&office, &p));
 }
 
 /* words: part of what people are told; NULL: the robot may go. */
@@ -51,7 +51,8 @@ static void assert_may(const char *flow, const char *when, const char *words)
 {
     DEFER(buf_fini) struct buf why = {0};
     bool                       may;
-    assert_ok(robot_may_run(&office, flow_library_find(flows, flow), time_of(when), &may, &why));
+    assert_ok(
+        robot_may_start_script(&office, flow_library_find(flows, flow), time_of(when), &may, &why));
     assert_ok(buf_add_byte(&why, 0));
     if (may != (words == NULL) || (words != NULL && strstr((const char *)why.p, words) == NULL))
         fail_msg("%s at %s: %s", flow, when, (const char *)why.p);
@@ -104,15 +105,23 @@ static void none_begins_that_could_not_be_over_in_time(void **state)
 
 static void a_permission_that_cannot_be_is_refused(void **state)
 {
-    static const struct robot_permission wrong[] = {
-        {.system = SITE, .document = "1号", .opens = 540, .closes = 540, .per_hour = 5},
-        {.system = SITE, .document = "1号", .opens = 540, .closes = 1441, .per_hour = 5},
-        {.system = SITE, .document = "1号", .opens = 540, .closes = 1020},
-        {.system = SITE, .opens = 540, .closes = 1020, .per_hour = 5},
+    static const struct robot_website_permission wrong[] = {
+        {.system = SITE,
+         .permit_reference = "1号",
+         .from_minute = 540,
+         .until_minute = 540,
+         .visits_per_hour = 5},
+        {.system = SITE,
+         .permit_reference = "1号",
+         .from_minute = 540,
+         .until_minute = 1441,
+         .visits_per_hour = 5},
+        {.system = SITE, .permit_reference = "1号", .from_minute = 540, .until_minute = 1020},
+        {.system = SITE, .from_minute = 540, .until_minute = 1020, .visits_per_hour = 5},
     };
     (void)state;
     for (size_t i = 0; i < COUNT_OF(wrong); i++)
-        assert_err(robot_permission_store(&office, &wrong[i]), GZ_MALFORMED);
+        assert_err(robot_store_court_permission(&office, &wrong[i]), GZ_MALFORMED);
 }
 
 /* Two copies of a bank would file one suit twice. */
@@ -127,7 +136,7 @@ static void a_copy_that_came_back_files_nothing(void **state)
     assert_ok(comeback_note_log(folder, 7, clock_now().s));
     assert_may("court-filing", "2026-12-21T10:00:00+08:00", "旧副本");
     assert_may("loan-ledger", "2026-12-21T10:00:00+08:00", NULL);
-    assert_ok(comeback_confirm_old_copy_stopped(folder, clock_now().s));
+    assert_ok(comeback_confirm_old_instance_stopped(folder, clock_now().s));
     assert_may("court-filing", "2026-12-21T10:00:00+08:00", NULL);
     f.bank.folder = NULL;
     (void)snprintf(path, sizeof path, "%s/comeback", folder);
@@ -147,10 +156,10 @@ static void add_account(const char *system, const char *name)
 /* The task, which is the first of its round. */
 static int64_t order_with(const char *flow, const json_t *parameters, struct time now)
 {
-    struct robot_task_request o = {.n = 1, .flows = &flow, .parameters = parameters};
+    struct robot_task_request o = {.flows_n = 1, .flows = &flow, .parameters = parameters};
     int64_t                   round;
     o.contract_no = BYTES_LIT(CONTRACT);
-    assert_ok(robot_find_loan(&office, BYTES_LIT(CONTRACT), &o.matter_id));
+    assert_ok(robot_find_loan_by_contract_no(&office, BYTES_LIT(CONTRACT), &o.matter_id));
     assert_ok(db_begin(f.db));
     assert_ok(robot_queue_requested_tasks(&office, &o, now, &round));
     assert_ok(db_commit(f.db));
@@ -182,10 +191,10 @@ static void end_task(const char *robot, int64_t task, const char *outcome, int m
 {
     DEFER(json_unref) json_t *end = json_pack("{s:s, s:i}", "outcome", outcome, "minutes", minutes);
     const struct robot_lease  l = {bytes_str(robot), task, last.lease};
-    assert_ok(robot_worker_end_run(&office, &l, end, now));
+    assert_ok(robot_worker_finish_task_run(&office, &l, end, now));
 }
 
-static enum robot_state state_of(int64_t task)
+static enum robot_task_state state_of(int64_t task)
 {
     DEFER(robot_task_fini) struct robot_task t = {0};
     assert_ok(robot_task_get(f.db, task, &t));
@@ -227,7 +236,7 @@ static void what_is_handed_in_goes_before_news(void **state)
         DEFER(robot_task_fini) struct robot_task t = {0};
         const struct time                        then = seconds_after(now, 3 + i);
         assert_ok(robot_task_get(f.db, lease_task("r1", then), &t));
-        assert_string_equal(t.flow, order_of_work[i]);
+        assert_string_equal(t.script_name, order_of_work[i]);
         end_task("r1", t.id, "done", 0, then);
     }
 }
@@ -253,23 +262,23 @@ static void what_is_asked_for_tonight_waits_till_then(void **state)
     (void)state;
     add_account(LEDGER, "a");
     for (size_t i = 0; i < 4; i++) {
-        static const char *const           wrong[] = {"20", "24:00", "20:60", "2 :00"};
-        const struct robot_collect_request wish = {contracts, bytes_str(wrong[i])};
+        static const char *const             wrong[] = {"20", "24:00", "20:60", "2 :00"};
+        const struct data_collection_request wish = {contracts, bytes_str(wrong[i])};
         assert_err(robot_queue_data_collection(&office, &by, &wish, now, &answer), GZ_MALFORMED);
     }
     assert_ok(robot_queue_data_collection(
-        &office, &by, &(struct robot_collect_request){contracts, BYTES_LIT("20:00")}, now,
+        &office, &by, &(struct data_collection_request){contracts, BYTES_LIT("20:00")}, now,
         &answer));
     assert_int_equal(json_integer_value(json_object_get(answer, "asked")), 1);
     assert_string_equal(json_string_value(json_object_get(answer, "begins")), "明天 20:00 起执行");
     assert_int_equal(lease_task("r1", time_of("2026-12-22T19:59:59+08:00")),
                      0); /* it is past today's */
     assert_ok(robot_queue_data_collection(
-        &office, &by, &(struct robot_collect_request){contracts, BYTES_LIT("")}, now, &again));
+        &office, &by, &(struct data_collection_request){contracts, BYTES_LIT("")}, now, &again));
     assert_int_equal(json_integer_value(json_object_get(again, "asked")), 1); /* sooner, then */
     assert_true(lease_task("r1", now) > 0);
     assert_ok(robot_queue_data_collection(
-        &office, &by, &(struct robot_collect_request){contracts, BYTES_LIT("")}, now, &third));
+        &office, &by, &(struct data_collection_request){contracts, BYTES_LIT("")}, now, &third));
     assert_int_equal(json_array_size(json_object_get(third, "refused")), 1); /* once is enough */
 }
 
@@ -294,7 +303,7 @@ static void end_missing(unsigned line, struct time now)
 {
     DEFER(json_unref)
     json_t *end = json_pack("{s:s, s:i}", "outcome", "missing", "line", (int)line);
-    assert_ok(robot_worker_end_run(&office, &last, end, now));
+    assert_ok(robot_worker_finish_task_run(&office, &last, end, now));
 }
 
 static void what_a_page_lacks_is_looked_for_twice(void **state)
@@ -353,7 +362,7 @@ static void an_account_that_was_removed_is_done_without(void **state)
     const int64_t task = lease_task("r1", now);
     end_task("r1", task, "broken", 0, now);
     assert_ok(
-        robot_account_drop(&office, BYTES_LIT(LEDGER), BYTES_LIT("a"), BYTES_LIT("test"), now));
+        robot_account_delete(&office, BYTES_LIT(LEDGER), BYTES_LIT("a"), BYTES_LIT("test"), now));
     add_account(LEDGER, "b");
     assert_int_equal(lease_task("r1", seconds_after(now, 30)), task);
 
@@ -377,8 +386,9 @@ static void a_robot_gets_its_own_papers_alone(void **state)
     const struct bytes pdf = BYTES_LIT("%PDF-");
     assert_ok(db_begin(f.db));
     assert_ok(
-        robot_file_store(&office, &t, ROBOT_PAPER, BYTES_LIT("起诉状.pdf"), pdf, now, &paper));
-    assert_ok(robot_file_store(&office, &t, ROBOT_PICTURE, BYTES_LIT("读取"), pdf, now, &picture));
+        robot_file_store(&office, &t, ROBOT_UPLOAD, BYTES_LIT("起诉状.pdf"), pdf, now, &paper));
+    assert_ok(
+        robot_file_store(&office, &t, ROBOT_SCREENSHOT, BYTES_LIT("读取"), pdf, now, &picture));
     assert_ok(db_commit(f.db));
     assert_err(robot_worker_fetch_document(&office, &last, picture, &name, &content), GZ_MISSING);
     assert_ok(robot_worker_fetch_document(&office, &last, paper, &name, &content));
@@ -412,7 +422,7 @@ static void a_destroyed_loans_task_is_given_up(void **state)
     add_account(LEDGER, "a");
     DEFER(json_unref) json_t *none = json_object();
     const int64_t             task = order_with("loan-ledger", none, now);
-    assert_ok(robot_find_loan(&office, BYTES_LIT(CONTRACT), &m.id));
+    assert_ok(robot_find_loan_by_contract_no(&office, BYTES_LIT(CONTRACT), &m.id));
     assert_ok(matter_get_id(f.db, m.id, &m));
     m.wrapped_key[0] = 0;
     m.wrapped_key_n = MATTER_ERASED_SIZE;
@@ -430,7 +440,7 @@ static int64_t file_on_site(const char *reference, const char *amount, struct ti
     struct account a = {.role = ROLE_OFFICER, .person = "x", .branch = "x", .password = "x"};
     struct suit    s = {.state = SUIT_DRAFTED, .version = 1, .drafted_ms = 5};
     struct filing  filing = {.kind = "first_instance", .context = {.state = FILING_SENT}};
-    struct website_filing_row on_site = {.system = SITE, .task_state = ROBOT_WAITING};
+    struct website_filing_row on_site = {.website = SITE, .task_state = ROBOT_WAITING};
     DEFER(json_unref)
     json_t *application = json_pack("{s:{s:[s], s:s}}", "申请", "被告名单", "甲", "标的额", amount);
     on_site.task_id = order_with("court-filing", application, now);
@@ -438,7 +448,7 @@ static int64_t file_on_site(const char *reference, const char *amount, struct ti
     (void)snprintf(s.reference, sizeof s.reference, "%s", reference);
     (void)snprintf(filing.reference, sizeof filing.reference, "%s", reference);
     assert_ok(db_begin(f.db));
-    assert_ok(robot_find_loan(&office, BYTES_LIT(CONTRACT), &s.matter_id));
+    assert_ok(robot_find_loan_by_contract_no(&office, BYTES_LIT(CONTRACT), &s.matter_id));
     assert_ok(account_add(f.db, &a));
     s.drafted_by = filing.filed_by = a.id;
     assert_ok(suit_add(f.db, &s));
@@ -487,7 +497,7 @@ static int set_up(void **state)
     assert_ok(fixture_submit(&f, "batch", &r));
     assert_int_equal(r.counts.accepted, 1);
     assert_ok(flow_library_open("/nowhere", &flows, &why)); /* the program's own */
-    office = (struct robot_task_context){.bank = &f.bank, .db = f.db, .flows = flows};
+    office = (struct robot_task_context){.bank = &f.bank, .db = f.db, .scripts = flows};
     return 0;
 }
 

@@ -1,7 +1,7 @@
 /* The list of characters in the settings that PaddlePaddle gives with a model. */
 #include "check.h"
 
-#include "document/recognition/character_list.h"
+#include "document/recognition/model_character_list.h"
 
 #define HEAD "PostProcess:\n  name: CTCLabelDecode\n  character_dict:\n"
 

@@ -1,5 +1,5 @@
 /* Values that go to a person although the network is sure of every character. */
-#include "document/recognition/line_uncertainty.h"
+#include "document/recognition/doubtful_line_parts.h"
 
 #include "check.h"
 #include "written_page.h"
@@ -72,7 +72,7 @@ static void a_long_text_needs_two_readings_that_agree(void **state)
     (void)state;
     for (size_t i = 0; i < COUNT_OF(others); i++) {
         DEFER(scanned_pages_fini) struct paper p = licence_with(usual_type, usual_scope);
-        line_find_ocr_disagreement(&p.pages->lines[SCOPE], bytes_str(others[i][0]));
+        line_mark_where_readings_differ(&p.pages->lines[SCOPE], bytes_str(others[i][0]));
         expect_field(&p, "经营范围", usual_scope, others[i][1]);
     }
 }
@@ -88,7 +88,7 @@ static void stamp_line(struct text_line *l, size_t top, size_t bottom)
         assert_ok(buf_add_byte(&l->strip.pixels, 255));
         assert_ok(buf_add_byte(&l->unfaded.pixels, is_ink && i % CHANNELS != 2 ? 60 : 255));
     }
-    line_find_part_under_seal(l);
+    line_mark_part_under_seal(l);
 }
 
 static void text_under_a_seal_is_marked_unless_a_check_digit_fits(void **state)

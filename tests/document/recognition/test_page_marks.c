@@ -5,10 +5,10 @@
 #include <leptonica/allheaders.h>
 #include <math.h>
 
-#include "document/recognition/ruled_line.h"
-#include "document/recognition/overprint.h"
-#include "document/recognition/red_seal.h"
-#include "document/recognition/vertical_text.h"
+#include "document/recognition/table_ruled_lines.h"
+#include "document/recognition/diagonal_text_removal.h"
+#include "document/recognition/red_seal_fading.h"
+#include "document/recognition/vertical_text_split.h"
 
 static const uint32_t black = 0x10101000, pale = 0xa0a0a000, red = 0xe8505000;
 
@@ -54,8 +54,8 @@ static void rules_part_boxes_and_strokes_do_not(void **state)
     split_boxes_at_ruled_lines(&p, &boxes);
     assert_int_equal(boxes.n, 2);
     assert_true(list[0].x + list[0].width / 2 < 250 && list[1].x - list[1].width / 2 > 250);
-    const struct ruled_lines rules = ruled_lines_find(&p, &list[1]);
-    assert_true(rules.is_before && rules.above == 0 && fabsf(rules.below - 35) < 4);
+    const struct ruled_lines_around_text rules = find_ruled_lines_around_text(&p, &list[1]);
+    assert_true(rules.has_rule_at_left && rules.above == 0 && fabsf(rules.below - 35) < 4);
 }
 
 static void a_box_grows_over_a_lone_stroke_and_over_no_rule(void **state)
@@ -65,7 +65,7 @@ static void a_box_grows_over_a_lone_stroke_and_over_no_rule(void **state)
     struct slanted_box                 line = level_box(300, 200, 200, 40);
     paint_box(&p, level_box(188, 200, 28, 2), black);
     paint_box(&p, level_box(500, 200, 204, 2), black);
-    widen_boxes_over_missed_strokes(&p, &(struct text_boxes){&line, 1});
+    widen_boxes_over_missed_end_strokes(&p, &(struct text_boxes){&line, 1});
     assert_true(line.x - line.width / 2 < 174 && fabsf(line.x + line.width / 2 - 400) < 1);
 }
 
@@ -115,11 +115,11 @@ static void only_pale_words_across_a_page_fade(void **state)
             stroke.height = 4;
             paint_box(&p, stroke, i == 2 && is_pale ? pale : black);
         }
-        assert_ok(overprints_extract_boxes(&boxes, &over));
+        assert_ok(diagonal_texts_extract_boxes(&boxes, &over));
         assert_true(boxes.n == 2 && over.n == 1);
-        assert_true(overprint_crosses(over.list, &list[0]));
-        assert_false(overprint_crosses(over.list, &list[1]));
-        assert_ok(overprints_fade(&p, &boxes, &over, &is_faded));
+        assert_true(diagonal_text_crosses_box(over.list, &list[0]));
+        assert_false(diagonal_text_crosses_box(over.list, &list[1]));
+        assert_ok(diagonal_texts_fade(&p, &boxes, &over, &is_faded));
         assert_int_equal(is_faded, is_pale);
         assert_int_equal(brightness_at(&p, 588, 232) > 200, is_pale);
         assert_true(brightness_at(&p, 400, 300) < 60);

@@ -1,13 +1,13 @@
 /* Values as papers write them, and as the records do. */
 #include "check.h"
 
-#include "document/recognition/value_format.h"
+#include "document/recognition/typed_value_parser.h"
 
 /* expected NULL: there is no such value. */
 static void expect(enum value_format form, const char *text, const char *expected)
 {
-    DEFER(value_fini) struct value v = {0};
-    const enum gz_err              e = find_value_of_format(form, bytes_str(text), &v);
+    DEFER(value_match_fini) struct value_match v = {0};
+    const enum gz_err                          e = find_value_of_format(form, bytes_str(text), &v);
     if (expected == NULL) {
         assert_int_equal(e, GZ_MISSING);
         return;

@@ -22,9 +22,9 @@ struct page {
     size_t             n;
 };
 
-static inline void write_page(const struct page *page, struct page_text *t)
+static inline void write_page(const struct page *page, struct page_ocr_text *t)
 {
-    *t = (struct page_text){.width = 1000, .height = 700};
+    *t = (struct page_ocr_text){.width = 1000, .height = 700};
     t->lines = calloc(page->n + 1, sizeof *t->lines);
     for (size_t i = 0; i < page->n; i++) {
         const struct line *from = &page->lines[i];
@@ -38,7 +38,7 @@ static inline void write_page(const struct page *page, struct page_text *t)
     assert_ok(page_text_sort_lines(t));
 }
 
-static inline json_t *read_pages(const struct page *pages, unsigned n, enum recognition_kind kind)
+static inline json_t *read_pages(const struct page *pages, unsigned n, enum ocr_document_type kind)
 {
     DEFER(ocr_rules_free) struct ocr_rules *rules = NULL;
     DEFER(scanned_pages_fini) struct paper  p = {.pages_n = n};
@@ -51,7 +51,7 @@ static inline json_t *read_pages(const struct page *pages, unsigned n, enum reco
     return out;
 }
 
-static inline json_t *read_lines(const struct line *lines, size_t n, enum recognition_kind kind)
+static inline json_t *read_lines(const struct line *lines, size_t n, enum ocr_document_type kind)
 {
     const struct page page = {lines, n};
     return read_pages(&page, 1, kind);

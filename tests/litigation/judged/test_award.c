@@ -1,5 +1,5 @@
 /* The amounts of a judgment. The figures of the first test come from the specification. */
-#include "litigation/judged/award.h"
+#include "litigation/judged/judgment_award.h"
 
 #include <stdio.h>
 
@@ -34,7 +34,7 @@ struct trial {
 };
 struct decided {
     struct recalculated_claim claim;
-    struct award              award;
+    struct judgment_award     award;
 };
 static void decided_fini(struct decided *d)
 {
@@ -43,17 +43,19 @@ static void decided_fini(struct decided *d)
 
 static void decide(struct trial t, struct decided *out)
 {
-    static const struct award_defendant borrower = {2, LIABLE_DEBTOR, .found = LIABLE_DEBTOR};
+    static const struct award_defendant borrower = {2, LIABLE_DEBTOR,
+                                                    .found_liability = LIABLE_DEBTOR};
     const struct bytes  question = bytes_str(t.question ? t.question : "{" NOTE "," CUTOFF "}");
-    struct claimed_sums claimed = {.is_until_paid = !t.ends_at_last_day,
-                                   .is_interest_lumped = t.is_interest_lumped,
+    struct claimed_sums claimed = {.claims_interest_until_paid = !t.ends_at_last_day,
+                                   .interest_includes_penalties = t.is_interest_lumped,
                                    .penalty_rate_ppm = t.claimed_rate_ppm};
     DEFER(recalculated_claim_fini) struct recalculated_claim recorded = {0};
     assert_ok(claim_recalculate_with_findings(question, &claimed,
                                               &(struct judge_findings_of_fact){0}, &recorded));
-    claimed.parts =
-        t.claimed.principal > 0 ? t.claimed : claim_result_breakdown(&recorded.calculated);
-    claimed.total = claim_split_total(claimed.parts);
+    claimed.parts = t.claimed.principal > 0
+                        ? t.claimed
+                        : claim_result_amounts_by_component(&recorded.calculated);
+    claimed.total = claim_payment_split_total(claimed.parts);
     recalculated_claim_fini(&out->claim);
     assert_ok(claim_recalculate_with_findings(question, &claimed, &t.facts, &out->claim));
     t.in.claim = &out->claim;
@@ -72,21 +74,25 @@ static void assert_text(struct buf *text, const char *wanted)
 }
 
 /* Principal, interest, penalty, compound, total, fee and the defendants' share. */
-static void assert_sums(const struct award *a, const char *wanted)
+static void assert_sums(const struct judgment_award *a, const char *wanted)
 {
     DEFER(buf_fini) struct buf text = {0};
-    const fen                  sums[] = {a->parts.principal, a->parts.interest, a->parts.penalty,
-                                         a->parts.compound,  a->total,          a->fee,
+    const fen                  sums[] = {a->amounts_by_component.principal,
+                                         a->amounts_by_component.interest,
+                                         a->amounts_by_component.penalty,
+                                         a->amounts_by_component.compound,
+                                         a->total,
+                                         a->fee,
                                          a->defendants_fee};
     char                       figure[FEN_TEXT_SIZE];
-    assert_string_equal(a->no_sum, "");
+    assert_string_equal(a->why_no_amount, "");
     for (size_t i = 0; i < COUNT_OF(sums); i++)
         assert_ok(buf_add_all(&text, i == 0 ? "" : " ", fen_format_as_yuan(sums[i], figure)));
     assert_text(&text, wanted);
 }
 
 /* The last day counted, and what accrues after it. */
-static void assert_accrues(const struct award *a, const char *wanted)
+static void assert_accrues(const struct judgment_award *a, const char *wanted)
 {
     DEFER(buf_fini) struct buf text = {0};
     char                       day[DATE_TEXT_SIZE], base[FEN_TEXT_SIZE], rate[RATE_TEXT_SIZE];
@@ -94,9 +100,9 @@ static void assert_accrues(const struct award *a, const char *wanted)
     assert_ok(buf_add_str(&text, date_encode(a->counted_until, day)));
     for (const struct awarded_continuing_interest *one = a->accruals;
          one < a->accruals + a->accruals_n; one++)
-        assert_ok(buf_add_all(&text, one->on == ACCRUES_ON_PRINCIPAL ? " principal " : " interest ",
-                              fen_format_as_yuan(one->base, base), "@",
-                              rate_format_as_percent(one->rate, rate)));
+        assert_ok(buf_add_all(
+            &text, one->base_kind == ACCRUES_ON_PRINCIPAL ? " principal " : " interest ",
+            fen_format_as_yuan(one->base, base), "@", rate_format_as_percent(one->rate, rate)));
     assert_text(&text, wanted);
 }
 
@@ -180,7 +186,7 @@ static void the_examples_give_their_figures(void **state)
         decide(examples[i].trial, &d);
         assert_sums(&d.award, examples[i].sums);
         assert_accrues(&d.award, examples[i].accrues);
-        assert_int_equal(d.award.is_less, examples[i].is_less);
+        assert_int_equal(d.award.is_less_than_claimed, examples[i].is_less);
         assert_int_equal(d.award.day_base, 360);
         assert_sheet(&d, examples[i].sheet);
     }
@@ -193,9 +199,9 @@ static void a_later_repayment_pays_costs_first(void **state)
     decide((struct trial){.claimed = {800000, 369750, 500250, 7804, 30000000},
                           .facts = {REPAID(10, 1, 500000)}},
            &d);
-    assert_int_equal((int64_t)d.award.parts.costs, 300000);
+    assert_int_equal((int64_t)d.award.amounts_by_component.costs, 300000);
     /* The penalty claimed grows by the day of the repayment. */
-    assert_int_equal((int64_t)d.award.parts.penalty, 500250 + 5438);
+    assert_int_equal((int64_t)d.award.amounts_by_component.penalty, 500250 + 5438);
 }
 
 /* The repayment splits the penalty interest into two sums, each of which is rounded up. */
@@ -206,7 +212,7 @@ static void a_fen_of_rounding_is_no_obstacle(void **state)
     DEFER(decided_fini) struct decided d = {0};
     (void)state;
     decide(t, &d);
-    assert_string_equal(d.award.no_sum, "");
+    assert_string_equal(d.award.why_no_amount, "");
     t.facts.repayments_n = 1;
     decide(t, &d);
     assert_int_equal((int64_t)d.claim.excess.penalty, 1);
@@ -214,7 +220,8 @@ static void a_fen_of_rounding_is_no_obstacle(void **state)
 
 static void there_is_no_sum_where_it_would_be_wrong(void **state)
 {
-    static const struct award_defendant heavier = {3, LIABLE_GENERAL, .found = LIABLE_JOINT};
+    static const struct award_defendant heavier = {3, LIABLE_GENERAL,
+                                                   .found_liability = LIABLE_JOINT};
     const struct {
         struct trial trial;
         const char  *why;
@@ -235,16 +242,16 @@ static void there_is_no_sum_where_it_would_be_wrong(void **state)
     (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         decide(cases[i].trial, &d);
-        assert_non_null(strstr(d.award.no_sum, cases[i].why));
+        assert_non_null(strstr(d.award.why_no_amount, cases[i].why));
         assert_true(d.award.total == 0 && d.award.accruals_n == 0);
     }
     decide(cases[0].trial, &d);
     assert_sheet(&d, "还款1.00元，未计入本表");
     d.claim.claimed.total++;
     award_decide(&(struct award_decision_input){.claim = &d.claim}, &d.award);
-    assert_non_null(strstr(d.award.no_sum, "标的总额"));
+    assert_non_null(strstr(d.award.why_no_amount, "标的总额"));
     award_decide(&(struct award_decision_input){0}, &d.award);
-    assert_non_null(strstr(d.award.no_sum, "记录不足"));
+    assert_non_null(strstr(d.award.why_no_amount, "记录不足"));
 }
 
 /* By hand: interest is 360.00 + 279.00 + 279.00 up to 21 September, and 60.00 after it is not due.
@@ -257,7 +264,7 @@ static void without_acceleration_only_due_instalments_count(void **state)
     decide(t, &d);
     assert_sums(&d.award, "60000.00 918.00 369.00 0.00 61287.00 1364.67 688.55");
     assert_accrues(&d.award, "2026-09-30 principal 60000.00@5.4");
-    assert_true(d.award.is_less);
+    assert_true(d.award.is_less_than_claimed);
     assert_sheet(&d, "未到期的利息||||-60.00元");
     /* Two more periods bring 180.00 and 186.00, and the third instalment is due on that day. */
     t.facts.due_on = (struct date){2026, 11, 21};
@@ -289,7 +296,7 @@ static void a_later_acceleration_turns_penalty_into_interest(void **state)
     t.facts.due_on = (struct date){2026, 8, 1};
     decide(t, &d);
     assert_sums(&d.award, "120000.00 738.00 729.00 0.00 121467.00 1364.67 1364.67");
-    assert_false(d.award.is_less);
+    assert_false(d.award.is_less_than_claimed);
 }
 
 static void only_what_is_claimed_accrues(void **state)
@@ -326,17 +333,17 @@ static void each_rate_accrues_on_its_own_notes(void **state)
 
 static void a_released_defendant_is_less_than_claimed(void **state)
 {
-    struct award_defendant parties[] = {{2, LIABLE_DEBTOR, .found = LIABLE_DEBTOR},
-                                        {3, LIABLE_JOINT, .found = LIABLE_DEBTOR}};
+    struct award_defendant parties[] = {{2, LIABLE_DEBTOR, .found_liability = LIABLE_DEBTOR},
+                                        {3, LIABLE_JOINT, .found_liability = LIABLE_DEBTOR}};
     const struct trial     t = {.in = {.parties = parties, .parties_n = COUNT_OF(parties)}};
     DEFER(decided_fini) struct decided d = {0};
     (void)state;
     decide(t, &d);
-    assert_false(d.award.is_less);
-    parties[1].found = LIABLE_NONE;
+    assert_false(d.award.is_less_than_claimed);
+    parties[1].found_liability = LIABLE_NONE;
     decide(t, &d);
-    assert_true(d.award.is_less && d.award.total == 30877804);
-    parties[0].found = LIABLE_NONE;
+    assert_true(d.award.is_less_than_claimed && d.award.total == 30877804);
+    parties[0].found_liability = LIABLE_NONE;
     decide(t, &d);
     assert_sums(&d.award, "0.00 0.00 0.00 0.00 0.00 2965.84 0.00");
     assert_accrues(&d.award, "2026-09-30");

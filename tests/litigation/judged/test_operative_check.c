@@ -1,9 +1,9 @@
 /* An operative part against the text of its paper, as judges write it and as a PDF gives it. */
-#include "litigation/judged/operative_part_check.h"
+#include "litigation/judged/judgment_orders_pdf_check.h"
 
 #include "check.h"
-#include "litigation/judged/document_figures.h"
-#include "litigation/judged/pdf_running_text.h"
+#include "litigation/judged/court_document_figures.h"
+#include "litigation/judged/pdf_continuous_text.h"
 
 enum { SEPTEMBER_30 = 20726, JANUARY_20 = 20473, FEBRUARY_24 = 20508 }; /* of 2026 */
 
@@ -13,28 +13,28 @@ enum { SEPTEMBER_30 = 20726, JANUARY_20 = 20473, FEBRUARY_24 = 20508 }; /* of 20
 #define REST                  OTHER_SUMS RATE_WORDS "\n案件受理费2,965.84元，由被告负担。\f"
 #define WITH_PRINCIPAL(words) HEAD "一、被告偿还本金" words REST
 
-static struct operative_terms first_example(struct pool *pool)
+static struct judgment_orders first_example(struct memory_pool *pool)
 {
-    struct operative_terms           p = operative_part_empty(DECIDED_BY_JUDGMENT);
+    struct judgment_orders           p = judgment_orders_make_empty(DECIDED_BY_JUDGMENT);
     const struct continuing_interest rate =
-        accrual_at_annual_rate(ACCRUES_ON_PRINCIPAL, 30000000, 65250000000, pool);
+        continuing_interest_make_fixed_rate(ACCRUES_ON_PRINCIPAL, 30000000, 65250000000, pool);
     p.sums = (struct awarded_sums){30000000, 369750, 500250, 7804, .fee = 296584};
     p.fee_total = p.sums.fee;
     p.counted_until = SEPTEMBER_30;
-    POOL_APPEND(pool, p.accrues, &rate);
+    POOL_APPEND(pool, p.continuing_interest, &rate);
     return p;
 }
 
-static void assert_missing(const struct operative_terms *p, const char *pages, const char *expected)
+static void assert_missing(const struct judgment_orders *p, const char *pages, const char *expected)
 {
-    DEFER(pool_fini) struct pool    pool = {0};
-    DEFER(buf_fini) struct buf      all = {0};
-    struct operative_part_pdf_check check;
-    assert_ok(operative_part_pdf_check(p, bytes_str(pages), &pool, &check));
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    DEFER(buf_fini) struct buf          all = {0};
+    struct judgment_orders_pdf_check    check;
+    assert_ok(judgment_orders_check_against_pdf(p, bytes_str(pages), &pool, &check));
     POOL_EACH(one, check.missing) assert_ok(buf_add_str(&all, *one));
     assert_ok(buf_add_byte(&all, 0));
     if (strcmp((const char *)all.p, expected) != 0) fail_msg("%s lacks %s", pages, all.p);
-    assert_int_equal(check.match, expected[0] == 0 ? OPERATIVE_MATCHES : OPERATIVE_DIFFERS);
+    assert_int_equal(check.match, expected[0] == 0 ? ORDERS_MATCH_PDF : ORDERS_DIFFER_FROM_PDF);
 }
 
 static void a_sum_is_found_however_it_is_written(void **state)
@@ -60,8 +60,8 @@ static void a_sum_is_found_however_it_is_written(void **state)
         WITH_PRINCIPAL("3000\n钟衡 2026-12-17 10:22\n1\n\f钟衡 2026-12-17 10:22\n00元"),
         "判 决 如 下\n项目 本金 利息 罚息 复利\n300000.00 3697.50 5002.50 78.04\n2965.84\n"
         "2026.9.30起百分之六点五二五\f"};
-    DEFER(pool_fini) struct pool pool = {0};
-    const struct operative_terms p = first_example(&pool);
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    const struct judgment_orders        p = first_example(&pool);
     for (size_t i = 0; i < COUNT_OF(papers); i++) assert_missing(&p, papers[i], "");
 }
 
@@ -77,13 +77,14 @@ static void only_a_whole_value_behind_the_last_lead_in_counts(void **state)
         WITH_PRINCIPAL("（合同第300000号）"),
         WITH_PRINCIPAL("99999999999999999999999999999999999999999999999万亿亿亿亿元"),
         "一审判决如下：本金300,000.00元。\n" WITH_PRINCIPAL("250,000.00元")};
-    DEFER(pool_fini) struct pool pool = {0};
-    struct operative_terms       p = first_example(&pool);
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    struct judgment_orders              p = first_example(&pool);
     for (size_t i = 0; i < COUNT_OF(papers); i++)
         assert_missing(&p, papers[i], "“本金”300,000.00元");
     p.sums.costs = 31000000;
     p.counted_until--;
-    p.accrues.all[0] = accrual_at_annual_rate(ACCRUES_ON_PRINCIPAL, 30000000, 65200000000, &pool);
+    p.continuing_interest.all[0] =
+        continuing_interest_make_fixed_rate(ACCRUES_ON_PRINCIPAL, 30000000, 65200000000, &pool);
     assert_missing(&p, WITH_PRINCIPAL("30万元"),
                    "“律师费等费用”310,000.00元“计息截止日”2026年9月29日“另定利率”年利率6.52%");
 }
@@ -112,9 +113,9 @@ static void figures_are_read_in_chinese_numerals(void **state)
                  {"6.52\n5％", FIGURE_RATE, 65250000000},
                  {"16.1‰", FIGURE_RATE, 16100000000}};
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
-        DEFER(pool_fini) struct pool pool = {0};
-        DEFER(buf_fini) struct buf   text = {0};
-        assert_ok(pdf_pages_to_running_text(bytes_str(cases[i].text), &text));
+        DEFER(pool_fini) struct memory_pool pool = {0};
+        DEFER(buf_fini) struct buf          text = {0};
+        assert_ok(pdf_pages_to_continuous_text(bytes_str(cases[i].text), &text));
         if (!document_figures_contain(document_figures_in_text(buf_bytes(&text), &pool),
                                       (struct document_figure){cases[i].kind, cases[i].value}))
             fail_msg("%s", cases[i].text);
@@ -124,12 +125,13 @@ static void figures_are_read_in_chinese_numerals(void **state)
 static void a_rate_is_sought_as_the_judge_has_typed_it(void **state)
 {
     (void)state;
-    DEFER(pool_fini) struct pool pool = {0};
-    struct operative_terms       p = first_example(&pool);
-    assert_true(accrual_set_rate_from_text(p.accrues.all, "万分之五", 360, &pool));
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    struct judgment_orders              p = first_example(&pool);
+    assert_true(continuing_interest_parse_rate(p.continuing_interest.all, "万分之五", 360, &pool));
     assert_missing(&p, WITH_PRINCIPAL("30万元，按日0.05%计息"), "");
     assert_missing(&p, WITH_PRINCIPAL("30万元"), "“另定利率”日利率万分之五");
-    assert_true(accrual_set_rate_from_text(p.accrues.all, "LPR的1.5倍", 360, &pool));
+    assert_true(
+        continuing_interest_parse_rate(p.continuing_interest.all, "LPR的1.5倍", 360, &pool));
     assert_missing(&p, WITH_PRINCIPAL("30万元，按一年期贷款市场报价利率的1.5倍"), "");
     assert_missing(&p, WITH_PRINCIPAL("30万元，按合同利率的1.5倍"), "“另定利率”LPR的1.5倍");
 }
@@ -137,22 +139,23 @@ static void a_rate_is_sought_as_the_judge_has_typed_it(void **state)
 static void a_settlement_has_its_own_lead_in_and_its_instalments(void **state)
 {
     (void)state;
-    DEFER(pool_fini) struct pool    pool = {0};
-    struct dated_sum                plan[] = {{JANUARY_20, 3354199}, {FEBRUARY_24, 3354200}};
-    struct operative_terms          p = operative_part_empty(DECIDED_BY_SETTLEMENT);
-    struct operative_part_pdf_check check;
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    struct dated_sum                    plan[] = {{JANUARY_20, 3354199}, {FEBRUARY_24, 3354200}};
+    struct judgment_orders              p = judgment_orders_make_empty(DECIDED_BY_SETTLEMENT);
+    struct judgment_orders_pdf_check    check;
     p.sums.principal = 6708399;
     p.counted_until = JANUARY_20 - 9;
     p.instalments = (struct dated_sums){plan, COUNT_OF(plan)};
 #define AGREED "当事人自愿达成如下协议：\n截至2026年1月11日欠67083.99元，于1月20日前付33541.99元，"
     assert_missing(&p, AGREED "于2月24日前付33542元。", "");
     assert_missing(&p, AGREED "于2月25日前付33541.99元。", "“分期”2026年2月24日“分期”33,542.00元");
-    assert_ok(operative_part_pdf_check(&p, BYTES_LIT(WITH_PRINCIPAL("30万元")), &pool, &check));
-    assert_int_equal(check.match, OPERATIVE_NO_LEAD_IN);
-    assert_ok(operative_part_pdf_check(&p, BYTES_LIT("\f\f"), &pool, &check));
-    assert_int_equal(check.match, OPERATIVE_NO_TEXT);
-    assert_ok(operative_part_pdf_check(&p, (struct bytes){0}, &pool, &check));
-    assert_int_equal(check.match, OPERATIVE_NO_TEXT);
+    assert_ok(
+        judgment_orders_check_against_pdf(&p, BYTES_LIT(WITH_PRINCIPAL("30万元")), &pool, &check));
+    assert_int_equal(check.match, ORDERS_HEADING_NOT_IN_PDF);
+    assert_ok(judgment_orders_check_against_pdf(&p, BYTES_LIT("\f\f"), &pool, &check));
+    assert_int_equal(check.match, ORDERS_PDF_HAS_NO_TEXT);
+    assert_ok(judgment_orders_check_against_pdf(&p, (struct bytes){0}, &pool, &check));
+    assert_int_equal(check.match, ORDERS_PDF_HAS_NO_TEXT);
 }
 
 int main(void)

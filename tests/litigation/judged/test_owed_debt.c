@@ -33,14 +33,14 @@ static void the_doubled_interest_is_on_principal_and_costs(void **state)
     assert_int_equal(day_of(2025, 3, 10) + 100, day_of(2025, 6, 18));
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         struct judgment_debt_terms t = terms_due_on(day_of(2025, 3, 10));
-        t.given[OWED_PRINCIPAL] = YUAN(cases[i].principal);
-        t.given[OWED_COSTS] = YUAN(cases[i].costs);
-        t.given[OWED_INTEREST] = YUAN(cases[i].interest);
-        t.given[OWED_FEE] = YUAN(cases[i].fee);
+        t.awarded[OWED_PRINCIPAL] = YUAN(cases[i].principal);
+        t.awarded[OWED_COSTS] = YUAN(cases[i].costs);
+        t.awarded[OWED_INTEREST] = YUAN(cases[i].interest);
+        t.awarded[OWED_COURT_FEE] = YUAN(cases[i].fee);
         const struct judgment_debt d =
             judgment_debt_on_day(&t, NULL, 0, t.pay_by + (int32_t)cases[i].days);
-        assert_int_equal(d.left[OWED_DELAY], cases[i].delay);
-        assert_int_equal(d.due, cases[i].days == 0 ? 0 : d.total);
+        assert_int_equal(d.balances[OWED_DELAY_INTEREST], cases[i].delay);
+        assert_int_equal(d.overdue, cases[i].days == 0 ? 0 : d.total);
     }
 }
 
@@ -48,10 +48,10 @@ static void the_doubled_interest_is_on_principal_and_costs(void **state)
 static struct judgment_debt_terms running_terms(void)
 {
     struct judgment_debt_terms t = terms_due_on(1000);
-    t.given[OWED_PRINCIPAL] = YUAN(100000);
-    t.given[OWED_INTEREST] = YUAN(1000);
-    t.given[OWED_PENALTY] = YUAN(500);
-    t.given[OWED_FEE] = YUAN(200);
+    t.awarded[OWED_PRINCIPAL] = YUAN(100000);
+    t.awarded[OWED_INTEREST] = YUAN(1000);
+    t.awarded[OWED_PENALTY] = YUAN(500);
+    t.awarded[OWED_COURT_FEE] = YUAN(200);
     t.rate = t.compound_rate = INT64_C(36000) * PPM;
     return t;
 }
@@ -63,11 +63,11 @@ static void general_interest_runs_to_the_eve(void **state)
     assert_int_equal(judgment_debt_on_day(&t, NULL, 0, 940).total, YUAN(101700));
     assert_int_equal(judgment_debt_on_day(&t, NULL, 0, 951).total, YUAN(101700));
     assert_int_equal(judgment_debt_on_day(&t, NULL, 0, 961).total, YUAN(101801));
-    assert_int_equal(judgment_debt_on_day(&t, NULL, 0, 961).daily, 1010);
-    assert_int_equal(judgment_debt_on_day(&t, NULL, 0, 1000).daily, 1010 + 1750);
+    assert_int_equal(judgment_debt_on_day(&t, NULL, 0, 961).daily_increase, 1010);
+    assert_int_equal(judgment_debt_on_day(&t, NULL, 0, 1000).daily_increase, 1010 + 1750);
     t.pay_by = OWED_NEVER;
-    assert_int_equal(judgment_debt_on_day(&t, NULL, 0, 2000).left[OWED_DELAY], 0);
-    assert_int_equal(judgment_debt_on_day(&t, NULL, 0, 2000).due, 0);
+    assert_int_equal(judgment_debt_on_day(&t, NULL, 0, 2000).balances[OWED_DELAY_INTEREST], 0);
+    assert_int_equal(judgment_debt_on_day(&t, NULL, 0, 2000).overdue, 0);
 }
 
 static void money_takes_the_doubled_interest_last(void **state)
@@ -81,12 +81,12 @@ static void money_takes_the_doubled_interest_last(void **state)
                                                {1031, YUAN(5)}};
     (void)state;
     struct judgment_debt d = judgment_debt_on_day(&t, paid, COUNT_OF(paid), 1011);
-    assert_int_equal(d.left[OWED_PRINCIPAL], YUAN(50000));
+    assert_int_equal(d.balances[OWED_PRINCIPAL], YUAN(50000));
     assert_int_equal(d.total, YUAN(50000) + 19250);
     d = judgment_debt_on_day(&t, paid, COUNT_OF(paid), 1029);
     assert_int_equal(d.total, 19250 + 8750);
-    assert_int_equal(d.left[OWED_DELAY], d.total);
-    assert_int_equal(d.daily, 0);
+    assert_int_equal(d.balances[OWED_DELAY_INTEREST], d.total);
+    assert_int_equal(d.daily_increase, 0);
     assert_int_equal(d.paid_on, OWED_NEVER);
     d = judgment_debt_on_day(&t, paid, COUNT_OF(paid), 3000);
     assert_int_equal(d.total, 0);
@@ -100,17 +100,18 @@ static void instalments_fall_due_one_by_one_or_all_at_once(void **state)
     const struct dated_sum paid[] = {{1010, YUAN(10000)}, {1025, YUAN(10000)}};
     struct judgment_debt_terms t = terms_due_on(1000);
     (void)state;
-    t.given[OWED_PRINCIPAL] = YUAN(100000);
+    t.awarded[OWED_PRINCIPAL] = YUAN(100000);
     t.instalments = plan;
     t.instalments_n = COUNT_OF(plan);
-    assert_int_equal(judgment_debt_on_day(&t, paid, 2, 1020).due, 0);
+    assert_int_equal(judgment_debt_on_day(&t, paid, 2, 1020).overdue, 0);
     assert_int_equal(judgment_debt_on_day(&t, paid, 2, 1020).pay_by, 1020);
-    assert_int_equal(judgment_debt_on_day(&t, paid, 2, 1024).due, YUAN(10000) + 700);
-    assert_int_equal(judgment_debt_on_day(&t, paid, 2, 1030).left[OWED_DELAY], 5 * 175);
+    assert_int_equal(judgment_debt_on_day(&t, paid, 2, 1024).overdue, YUAN(10000) + 700);
+    assert_int_equal(judgment_debt_on_day(&t, paid, 2, 1030).balances[OWED_DELAY_INTEREST],
+                     5 * 175);
     assert_int_equal(judgment_debt_on_day(&t, paid, 2, 1030).pay_by, 1030);
     t.is_accelerated = true;
-    assert_int_equal(judgment_debt_on_day(&t, paid, 2, 1020).due, 0);
-    assert_int_equal(judgment_debt_on_day(&t, paid, 2, 1021).due, YUAN(90000) + 1575);
+    assert_int_equal(judgment_debt_on_day(&t, paid, 2, 1020).overdue, 0);
+    assert_int_equal(judgment_debt_on_day(&t, paid, 2, 1021).overdue, YUAN(90000) + 1575);
     assert_int_equal(judgment_debt_on_day(&t, paid, 2, 1030).pay_by, 1020);
     t.has_delay = false;
     assert_int_equal(judgment_debt_on_day(&t, paid, 2, 1030).total, YUAN(80000));
@@ -129,8 +130,8 @@ struct random_debt {
 static struct random_debt draw_debt(unsigned seed)
 {
     struct random_debt r = {.terms = terms_due_on(1000), .day = 945};
-    for (size_t i = 0; i < OWED_DELAY; i++)
-        r.terms.given[i] = rand_r(&seed) % (i == OWED_PRINCIPAL ? 90000000 : 900000);
+    for (size_t i = 0; i < OWED_DELAY_INTEREST; i++)
+        r.terms.awarded[i] = rand_r(&seed) % (i == OWED_PRINCIPAL ? 90000000 : 900000);
     r.terms.rate = (int64_t)(rand_r(&seed) % 240000) * PPM;
     r.terms.compound_rate = seed % 2 == 0 ? 0 : r.terms.rate;
     r.terms.day_base = seed % 3 == 0 ? 365 : 360;
@@ -148,10 +149,10 @@ static exact total_day_by_day(const struct random_debt *r)
 {
     const struct judgment_debt_terms *t = &r->terms;
     exact                             left[OWED_BALANCES], total = 0;
-    for (size_t i = 0; i < OWED_BALANCES; i++) left[i] = (exact)t->given[i] * PPM;
+    for (size_t i = 0; i < OWED_BALANCES; i++) left[i] = (exact)t->awarded[i] * PPM;
     for (int32_t day = t->counted_until + 1; day <= r->day; day++) {
         if (day > t->pay_by)
-            left[OWED_DELAY] += (left[OWED_PRINCIPAL] + left[OWED_COSTS]) * 175 / PPM;
+            left[OWED_DELAY_INTEREST] += (left[OWED_PRINCIPAL] + left[OWED_COSTS]) * 175 / PPM;
         exact money = 0;
         for (size_t k = 0; k < r->n; k++) money += r->paid[k].day == day ? r->paid[k].amount : 0;
         money *= PPM;
@@ -188,7 +189,7 @@ static void who_pays_what_he_is_told_owes_nothing_and_a_fen_less_does_not_do(voi
         struct random_debt         r = draw_debt(seed);
         const struct judgment_debt d = judgment_debt_on_day(&r.terms, r.paid, r.n, r.day);
         const int64_t next = judgment_debt_on_day(&r.terms, r.paid, r.n, r.day + 1).total;
-        if (llabs(next - d.total - d.daily) > 2) fail_msg("seed %u: the next day", seed);
+        if (llabs(next - d.total - d.daily_increase) > 2) fail_msg("seed %u: the next day", seed);
         if (d.total == 0) continue;
         r.paid[r.n] = (struct dated_sum){r.day, d.total};
         const struct judgment_debt all =

@@ -18,17 +18,17 @@ static void the_state_follows_from_the_days_of_payment(void **state)
         int32_t                    since;
         struct dated_sum           next;
     } cases[] = {
-        {{{0}}, JAN + 20, TERMS_RUNNING, 0, plan[0]},
-        {{{0}}, JAN + 21, TERMS_BROKEN, JAN + 21, plan[0]},
-        {{plan[0]}, JAN + 22, TERMS_RUNNING, 0, plan[1]},
-        {{{JAN + 20, PART - 1}}, JAN + 21, TERMS_BROKEN, JAN + 21, {JAN + 20, 1}},
-        {{{JAN + 22, PART}, plan[1], plan[2]}, APR + 20, TERMS_BROKEN, JAN + 21, {0}},
-        {{plan[0], plan[1], plan[2]}, APR + 20, TERMS_KEPT, MAR + 20, {0}},
-        {{plan[0], plan[1]}, MAR + 23, TERMS_BROKEN, MAR + 21, plan[2]},
-        {{plan[0], plan[1]}, MAR + 12, TERMS_RUNNING, 0, plan[2]},
-        {{{JAN + 15, 3 * PART + 1}}, JAN + 15, TERMS_KEPT, JAN + 15, {0}},
+        {{{0}}, JAN + 20, INSTALMENT_PLAN_RUNNING, 0, plan[0]},
+        {{{0}}, JAN + 21, INSTALMENT_PLAN_BREACHED, JAN + 21, plan[0]},
+        {{plan[0]}, JAN + 22, INSTALMENT_PLAN_RUNNING, 0, plan[1]},
+        {{{JAN + 20, PART - 1}}, JAN + 21, INSTALMENT_PLAN_BREACHED, JAN + 21, {JAN + 20, 1}},
+        {{{JAN + 22, PART}, plan[1], plan[2]}, APR + 20, INSTALMENT_PLAN_BREACHED, JAN + 21, {0}},
+        {{plan[0], plan[1], plan[2]}, APR + 20, INSTALMENT_PLAN_FULFILLED, MAR + 20, {0}},
+        {{plan[0], plan[1]}, MAR + 23, INSTALMENT_PLAN_BREACHED, MAR + 21, plan[2]},
+        {{plan[0], plan[1]}, MAR + 12, INSTALMENT_PLAN_RUNNING, 0, plan[2]},
+        {{{JAN + 15, 3 * PART + 1}}, JAN + 15, INSTALMENT_PLAN_FULFILLED, JAN + 15, {0}},
         /* The files that could still show a payment of the 20th are not due yet. */
-        {{{JAN + 21, PART}}, JAN + 20, TERMS_RUNNING, 0, plan[1]},
+        {{{JAN + 21, PART}}, JAN + 20, INSTALMENT_PLAN_RUNNING, 0, plan[1]},
     };
     (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
@@ -38,8 +38,8 @@ static void the_state_follows_from_the_days_of_payment(void **state)
             instalment_plan_status_on_day(&terms, paid.all, paid.n, cases[i].day, NULL);
         assert_int_equal(s.state, cases[i].is);
         assert_int_equal(s.since, cases[i].since);
-        assert_int_equal(s.next.day, cases[i].next.day);
-        assert_int_equal(s.next.amount, cases[i].next.amount);
+        assert_int_equal(s.next_instalment.day, cases[i].next.day);
+        assert_int_equal(s.next_instalment.amount, cases[i].next.amount);
     }
 }
 
@@ -51,7 +51,7 @@ static void each_instalment_has_its_state(void **state)
     (void)instalment_plan_status_on_day(&terms, paid, 1, MAR + 1, each);
     assert_int_equal(each[0].state, INSTALMENT_PAID_LATE);
     assert_int_equal(each[1].state, INSTALMENT_OVERDUE);
-    assert_int_equal(each[1].left, PART - 100);
+    assert_int_equal(each[1].unpaid, PART - 100);
     assert_int_equal(each[2].state, INSTALMENT_OPEN);
 }
 

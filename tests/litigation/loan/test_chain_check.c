@@ -19,9 +19,9 @@ struct loan {
     char                        matters[LINKS_MAX][MATTERS_SIZE];
     struct date                 default_on;
 };
-static struct loan                loan;
-static struct loan_record_groups  matters;
-static struct record_completeness standing;
+static struct loan                      loan;
+static struct loan_record_groups        matters;
+static struct loan_records_completeness standing;
 
 static struct date day_in_2026(int month, int day)
 {
@@ -31,7 +31,7 @@ static struct date day_in_2026(int month, int day)
 static const struct loan_record_at_court *last_of(const char *matter)
 {
     for (size_t i = loan.n; i > 0; i--)
-        if (bytes_eq(loan.links[i - 1].matter, bytes_str(matter))) return &loan.links[i - 1];
+        if (bytes_eq(loan.links[i - 1].group_handle, bytes_str(matter))) return &loan.links[i - 1];
     return NULL;
 }
 
@@ -51,11 +51,11 @@ static struct loan_record_at_court *add_link(const char *matter, enum loan_recor
     assert_true(loan.n < LINKS_MAX);
     loan.links[loan.n] = (struct loan_record_at_court){
         .item = set_item_of(&e, hash_of(SUITE_GM, e.id), BYTES_LIT("log"), loan.n),
-        .matter = e.matter,
-        .role = kind == LOAN_KINDS ? LINK_OTHER : LINK_COUNTED,
+        .group_handle = e.matter,
+        .role = kind == LOAN_KINDS ? COURT_RECORD_OTHER : COURT_RECORD_AFFECTS_CLAIM,
         .kind = kind,
         .proven_on = day,
-        .disclosed = UINT64_MAX,
+        .disclosed_field_mask = UINT64_MAX,
         .is_delivered = true};
     return &loan.links[loan.n++];
 }
@@ -66,13 +66,13 @@ static struct loan_record_at_court *add_tally_to(const char *head, const char *n
     DEFER(buf_fini) struct buf         text = {0};
     const struct loan_record_at_court *joined = last_of(named);
     struct loan_record_at_court       *tally = add_link(head, LOAN_KINDS, day);
-    tally->role = LINK_TALLY;
+    tally->role = COURT_RECORD_LAST_RECORDS_LIST;
     if (joined == NULL) return tally;
-    struct group_last_record line = {.seq = joined->item.seq,
-                                     .fingerprint = joined->item.fingerprint};
-    memcpy(line.handle, named, ENTRY_MATTER_SIZE);
-    assert_ok(group_last_record_encode(&line, &text));
-    tally->matters = (struct bytes){memcpy(loan.matters[loan.n - 1], text.p, text.n), text.n};
+    struct record_group_newest_record line = {.seq = joined->item.seq,
+                                              .fingerprint = joined->item.fingerprint};
+    memcpy(line.group_id, named, ENTRY_MATTER_SIZE);
+    assert_ok(record_group_newest_record_encode(&line, &text));
+    tally->listed_groups = (struct bytes){memcpy(loan.matters[loan.n - 1], text.p, text.n), text.n};
     return tally;
 }
 
@@ -109,29 +109,30 @@ static void make_example(void)
     }
 }
 
-static enum completeness_verdict result_on(struct date day)
+static enum loan_records_completeness_verdict result_on(struct date day)
 {
     const struct completeness_check_input q = {loan.n, loan.links, loan.default_on, day};
     assert_ok(record_completeness_check(&q, &matters, &standing));
-    return standing.result;
+    return standing.verdict;
 }
 
-static void assert_standing(struct date day, enum completeness_verdict result, const char *words)
+static void assert_standing(struct date day, enum loan_records_completeness_verdict result,
+                            const char *words)
 {
     DEFER(buf_fini) struct buf text = {0};
     assert_int_equal(result_on(day), result);
-    assert_ok(record_completeness_add_text(&standing, &text));
+    assert_ok(loan_records_completeness_append_text(&standing, &text));
     assert_ok(buf_add_byte(&text, 0));
     assert_string_equal(text.p, words);
 }
 
 static void assert_only_period(struct date from, struct date to, int days)
 {
-    assert_false(record_completeness_is_proved(&standing));
+    assert_false(loan_records_are_proved_complete(&standing));
     assert_int_equal(standing.periods_n, 1);
-    assert_int_equal(date_to_days(standing.periods[0].from), date_to_days(from));
-    assert_int_equal(date_to_days(standing.periods[0].to), date_to_days(to));
-    assert_int_equal(standing.periods[0].days, days);
+    assert_int_equal(date_to_days(standing.periods_without_records[0].from), date_to_days(from));
+    assert_int_equal(date_to_days(standing.periods_without_records[0].to), date_to_days(to));
+    assert_int_equal(standing.periods_without_records[0].length_days, days);
 }
 
 /* --- examples --------------------------------------------------------------------------------- */
@@ -140,10 +141,10 @@ static void all_entries_are_whole_for_eight_days(void **state)
 {
     (void)state;
     make_example();
-    assert_standing(day_in_2026(10, 9), CHAIN_WHOLE, "截至2026年10月1日记录连续，共36条");
-    assert_true(record_completeness_is_proved(&standing));
-    assert_int_equal(standing.others_n, 22);
-    assert_int_equal(matters.all[0].delivered, 36);
+    assert_standing(day_in_2026(10, 9), CHAIN_COMPLETE, "截至2026年10月1日记录连续，共36条");
+    assert_true(loan_records_are_proved_complete(&standing));
+    assert_int_equal(standing.non_claim_entries_n, 22);
+    assert_int_equal(matters.all[0].delivered_until_seq, 36);
     assert_standing(day_in_2026(10, 10), CHAIN_STALE, "记录截至2026年10月1日，此后未更新");
 }
 
@@ -161,7 +162,7 @@ static void a_missing_number_or_tally_is_a_gap(void **state)
     make_example();
     leave_out(REPAYMENT_AT);
     assert_standing(day_in_2026(10, 1), CHAIN_GAP, "缺少第28条记录");
-    assert_int_equal(matters.all[0].delivered, 27);
+    assert_int_equal(matters.all[0].delivered_until_seq, 27);
     leave_out(4);
     leave_out(4);
     assert_standing(day_in_2026(10, 1), CHAIN_GAP, "缺少第5至6、28条记录");
@@ -177,13 +178,13 @@ static void a_closed_field_is_withheld(void **state)
 {
     (void)state;
     make_example();
-    loan.links[15].disclosed = 0;
-    loan.links[REPAYMENT_AT].disclosed = loan_kinds[LOAN_KIND_REPAYMENT].needed;
-    assert_int_equal(result_on(day_in_2026(10, 1)), CHAIN_WHOLE);
-    loan.links[REPAYMENT_AT].disclosed = 0;
+    loan.links[15].disclosed_field_mask = 0;
+    loan.links[REPAYMENT_AT].disclosed_field_mask = loan_kinds[LOAN_KIND_REPAYMENT].required_fields;
+    assert_int_equal(result_on(day_in_2026(10, 1)), CHAIN_COMPLETE);
+    loan.links[REPAYMENT_AT].disclosed_field_mask = 0;
     assert_standing(day_in_2026(10, 1), CHAIN_WITHHELD, "第28条记录未披露内容");
     make_example();
-    loan.links[35].hides_matters = true;
+    loan.links[35].hides_listed_groups = true;
     assert_standing(day_in_2026(10, 1), CHAIN_WITHHELD, "第36条记录未披露内容");
 }
 
@@ -192,15 +193,15 @@ static void a_correction_must_be_delivered_and_shown(void **state)
     (void)state;
     make_example();
     loan.links[15].has_undelivered_correction = true;
-    assert_int_equal(result_on(day_in_2026(10, 1)), CHAIN_WHOLE);
+    assert_int_equal(result_on(day_in_2026(10, 1)), CHAIN_COMPLETE);
     loan.links[REPAYMENT_AT].has_undelivered_correction = true;
     assert_int_equal(result_on(day_in_2026(10, 1)), CHAIN_STALE);
     make_example();
     struct loan_record_at_court *correction =
         add_link(HEAD, LOAN_KIND_CORRECTION, day_in_2026(10, 1));
-    correction->disclosed = loan_kinds[LOAN_KIND_CORRECTION].needed;
-    assert_int_equal(result_on(day_in_2026(10, 1)), CHAIN_WHOLE);
-    correction->needs_value = true;
+    correction->disclosed_field_mask = loan_kinds[LOAN_KIND_CORRECTION].required_fields;
+    assert_int_equal(result_on(day_in_2026(10, 1)), CHAIN_COMPLETE);
+    correction->must_disclose_new_value = true;
     assert_standing(day_in_2026(10, 1), CHAIN_WITHHELD, "第37条记录未披露内容");
 }
 
@@ -211,7 +212,7 @@ static void a_replaced_repayment_leaves_a_period_until_it_is_shown(void **state)
     struct loan_record_at_court real = loan.links[REPAYMENT_AT];
     loan.n = REPAYMENT_AT;
     add_tally(day_in_2026(10, 1));
-    assert_standing(day_in_2026(10, 1), CHAIN_WHOLE, "截至2026年10月1日记录连续，共28条");
+    assert_standing(day_in_2026(10, 1), CHAIN_COMPLETE, "截至2026年10月1日记录连续，共28条");
     assert_only_period(day_in_2026(8, 7), day_in_2026(10, 1), 55);
     real.is_delivered = false;
     real.is_evidence = true;
@@ -226,10 +227,10 @@ static void a_default_before_the_upgrade_is_uncovered(void **state)
     begin_loan();
     add_link(HEAD, LOAN_KIND_NOTICE, day_in_2026(7, 10));
     add_tally(day_in_2026(10, 1));
-    assert_int_equal(result_on(day_in_2026(10, 1)), CHAIN_WHOLE);
+    assert_int_equal(result_on(day_in_2026(10, 1)), CHAIN_COMPLETE);
     assert_only_period(day_in_2026(7, 10), day_in_2026(10, 1), 83);
     loan.default_on = (struct date){0};
-    assert_int_equal(result_on(day_in_2026(10, 1)), CHAIN_WHOLE);
+    assert_int_equal(result_on(day_in_2026(10, 1)), CHAIN_COMPLETE);
     assert_int_equal(standing.periods_n, 2);
 }
 
@@ -239,7 +240,7 @@ static void a_joined_matter_has_its_own_numbers(void **state)
     make_example();
     for (int i = 0; i < 3; i++) add_link(JOINED, LOAN_KIND_PLAN, day_in_2026(10, 1));
     add_tally(day_in_2026(10, 1));
-    assert_standing(day_in_2026(10, 1), CHAIN_WHOLE, "截至2026年10月1日记录连续，共40条");
+    assert_standing(day_in_2026(10, 1), CHAIN_COMPLETE, "截至2026年10月1日记录连续，共40条");
     const struct loan_record_at_court tally = loan.links[39];
     loan.n = 38;
     loan.links[loan.n++] = tally;
@@ -253,7 +254,7 @@ static void only_evidence_and_tallies_make_a_matter_belong(void **state)
     (void)state;
     make_example();
     struct loan_record_at_court *second = add_link(OTHER, LOAN_KIND_REPAYMENT, day_in_2026(10, 1));
-    assert_standing(day_in_2026(10, 1), CHAIN_WHOLE, "截至2026年10月1日记录连续，共36条");
+    assert_standing(day_in_2026(10, 1), CHAIN_COMPLETE, "截至2026年10月1日记录连续，共36条");
     assert_false(loan_record_groups_contain(&matters, BYTES_LIT(OTHER)));
     second->is_evidence = true;
     assert_standing(day_in_2026(10, 1), CHAIN_GAP, "缺少清点记录");
@@ -281,8 +282,8 @@ static void an_older_tally_counts_however_it_is_shown(void **state)
     naming->is_delivered = false;
     naming->is_evidence = true;
     assert_standing(day_in_2026(7, 16), CHAIN_GAP, "缺少并入的第1组第2条记录");
-    naming->matters = (struct bytes){0};
-    naming->hides_matters = true;
+    naming->listed_groups = (struct bytes){0};
+    naming->hides_listed_groups = true;
     assert_standing(day_in_2026(7, 16), CHAIN_WITHHELD, "第22条记录未披露内容");
 }
 
@@ -299,10 +300,10 @@ static void a_busy_matter_of_something_else_covers_no_period(void **state)
     begin_loan();
     add_busy_matter();
     add_tally_to(OTHER, HEAD, day_in_2026(10, 1));
-    assert_int_equal(result_on(day_in_2026(10, 1)), CHAIN_WHOLE);
+    assert_int_equal(result_on(day_in_2026(10, 1)), CHAIN_COMPLETE);
     assert_only_period(day_in_2026(7, 2), day_in_2026(10, 1), 91);
     loan.default_on = (struct date){0};
-    assert_int_equal(result_on(day_in_2026(10, 1)), CHAIN_WHOLE);
+    assert_int_equal(result_on(day_in_2026(10, 1)), CHAIN_COMPLETE);
     assert_only_period(day_in_2026(1, 21), day_in_2026(10, 1), 253);
 }
 
@@ -314,7 +315,7 @@ static void nor_does_it_once_the_contract_is_recorded_in_it_again(void **state)
     add_busy_matter();
     add_tally_to(OTHER, HEAD, day_in_2026(10, 1));
     add_link(OTHER, LOAN_KIND_CONTRACT, day_in_2026(10, 1))->is_evidence = true;
-    assert_int_equal(result_on(day_in_2026(10, 1)), CHAIN_WHOLE);
+    assert_int_equal(result_on(day_in_2026(10, 1)), CHAIN_COMPLETE);
     assert_only_period(day_in_2026(7, 2), day_in_2026(10, 1), 91);
 }
 
@@ -326,8 +327,8 @@ static void a_head_covers_the_drawdown_that_its_tallies_name(void **state)
     add_tally(day_in_2026(7, 2));
     add_link(HEAD, LOAN_KIND_NOTICE, day_in_2026(7, 8));
     add_tally(day_in_2026(7, 15));
-    assert_int_equal(result_on(day_in_2026(7, 15)), CHAIN_WHOLE);
-    assert_true(record_completeness_is_proved(&standing));
+    assert_int_equal(result_on(day_in_2026(7, 15)), CHAIN_COMPLETE);
+    assert_true(loan_records_are_proved_complete(&standing));
 }
 
 static void a_matter_beyond_the_limit_is_not_lost(void **state)
@@ -340,16 +341,16 @@ static void a_matter_beyond_the_limit_is_not_lost(void **state)
     add_tally(day_in_2026(7, 2));
     leave_out(20);
     for (size_t i = 1; i < CHAIN_MATTERS_MAX; i++) {
-        struct group_last_record line = {.seq = 1};
+        struct record_group_newest_record line = {.seq = 1};
         (void)snprintf(handles[i], sizeof handles[i], "%022zu", i);
         struct loan_record_at_court *filler =
             add_link(handles[i], LOAN_KIND_NOTICE, day_in_2026(7, 3));
         filler->is_evidence = true;
         line.fingerprint = filler->item.fingerprint;
-        memcpy(line.handle, handles[i], ENTRY_MATTER_SIZE);
-        assert_ok(group_last_record_encode(&line, &named));
+        memcpy(line.group_id, handles[i], ENTRY_MATTER_SIZE);
+        assert_ok(record_group_newest_record_encode(&line, &named));
     }
-    add_tally(day_in_2026(7, 3))->matters = buf_bytes(&named);
+    add_tally(day_in_2026(7, 3))->listed_groups = buf_bytes(&named);
     assert_int_equal(result_on(day_in_2026(7, 3)), CHAIN_GAP);
 }
 
@@ -375,7 +376,7 @@ static struct date make_life(unsigned *seed)
 static void assert_green(bool is_green, struct date today, unsigned seed, size_t at)
 {
     (void)result_on(today);
-    if (record_completeness_is_proved(&standing) != is_green)
+    if (loan_records_are_proved_complete(&standing) != is_green)
         fail_msg("SEED=%u, entry %zu", seed, at);
 }
 
@@ -393,7 +394,7 @@ static void no_omission_is_green(void **state)
             const struct loan_record_at_court *l = &honest.links[at];
             loan = honest;
             leave_out(at);
-            if (l->role == LINK_COUNTED) assert_green(false, today, seed, at);
+            if (l->role == COURT_RECORD_AFFECTS_CLAIM) assert_green(false, today, seed, at);
             if (date_to_days(today) - date_to_days(l->proven_on) <= CHAIN_QUIET_DAYS_MAX) continue;
             loan = honest;
             loan.n = at;

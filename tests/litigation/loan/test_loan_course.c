@@ -1,20 +1,20 @@
 /* The course of each loan of the vectors, beside its claim. */
-#include "litigation/loan/derived_events.h"
+#include "litigation/loan/loan_events_from_records.h"
 
 #include <jansson.h>
 #include <stdio.h>
 #include <stdlib.h>
 
 #include "check.h"
-#include "litigation/loan/loan_json.h"
-#include "litigation/json_calculation.h"
+#include "litigation/loan/loan_calculation_json.h"
+#include "litigation/json_calculation_runner.h"
 
 static const char *vectors;
 
-static int32_t day_of_turn(const struct derived_events *course, enum event_kind kind,
+static int32_t day_of_turn(const struct derived_events *course, enum loan_event_kind kind,
                            struct bytes note)
 {
-    for (const struct derived_event *t = course->turns; t < course->turns + course->n; t++)
+    for (const struct derived_event *t = course->events; t < course->events + course->n; t++)
         if (t->kind == kind && bytes_eq(t->note, note)) return t->on;
     return LOAN_NEVER;
 }
@@ -37,7 +37,8 @@ static size_t compare_with_claim(const struct derived_events   *course,
         if (!n->is_sued) continue;
         assert_int_equal(missed_on, n->overdue_since);
         assert_int_equal(day_of_turn(course, EVENT_SETTLED, n->no), LOAN_NEVER);
-        if (n->call != NULL) assert_true(day_of_turn(course, EVENT_CALLED, n->no) <= n->called_on);
+        if (n->acceleration != NULL)
+            assert_true(day_of_turn(course, EVENT_CALLED, n->no) <= n->accelerated_on);
         compared++;
     }
     return compared;
@@ -49,13 +50,13 @@ static void assert_same_until_next_look(struct loan_calc_input       q,
     DEFER(buf_fini) struct buf memory = {0};
     struct derived_events      later;
     const int64_t              today = date_to_days(q.day);
-    assert_true(course->look_again > today);
-    q.day = date_of_days(course->look_again == LOAN_NEVER ? today + 400 : course->look_again - 1);
+    assert_true(course->recheck_on > today);
+    q.day = date_of_days(course->recheck_on == LOAN_NEVER ? today + 400 : course->recheck_on - 1);
     assert_ok(derived_events_find(&q, BYTES_LIT("HT"), &memory, &later));
     assert_int_equal(later.n, course->n);
     for (size_t i = 0; i < later.n; i++)
-        assert_true(later.turns[i].kind == course->turns[i].kind &&
-                    later.turns[i].on == course->turns[i].on);
+        assert_true(later.events[i].kind == course->events[i].kind &&
+                    later.events[i].on == course->events[i].on);
 }
 
 static size_t check_vector(const json_t *vector)
@@ -67,10 +68,11 @@ static size_t check_vector(const json_t *vector)
     struct loan_calc_result         answer;
     struct derived_events           course;
     const char                     *why;
-    assert_ok(json_calculation_run(loan_input_decode, bytes_str(text), &read, &refusals, &in));
-    assert_ok(loan_calculate(&in.question, &counted, &answer, &why));
-    assert_ok(derived_events_find(&in.question, BYTES_LIT("HT"), &memory, &course));
-    assert_same_until_next_look(in.question, &course);
+    assert_ok(
+        json_calculation_run_in_arena(loan_input_decode, bytes_str(text), &read, &refusals, &in));
+    assert_ok(loan_calculate(&in.input, &counted, &answer, &why));
+    assert_ok(derived_events_find(&in.input, BYTES_LIT("HT"), &memory, &course));
+    assert_same_until_next_look(in.input, &course);
     const size_t compared = compare_with_claim(&course, &answer);
     free(text);
     return compared;

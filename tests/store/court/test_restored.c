@@ -5,11 +5,11 @@
 
 #include "folder_fixture.h"
 #include "store/court/case_event_queue.h"
-#include "store/court/case_handover.h"
-#include "store/court/follow_up_queue.h"
+#include "store/court/case_system_suit_queue.h"
+#include "store/court/follow_up_filing_queue.h"
 #include "store/court/seen_case_event.h"
 #include "store/court/filing_list_index.h"
-#include "store/court/uploaded_status.h"
+#include "store/court/status_recovery_upload.h"
 #include "store/court/lost_docket_entry.h"
 #include "store/db/migration.h"
 #include "store/db/sql_functions.h"
@@ -82,22 +82,22 @@ static void filings_are_as_they_were(void **state)
 {
     (void)state;
     DEFER(filing_row_fini) struct filing_row f = {0};
-    assert_ok(filing_row_get(db, 1, BYTES_LIT("R1"), &f));
+    assert_ok(filing_row_get_by_reference(db, 1, BYTES_LIT("R1"), &f));
     assert_int_equal(f.version, 3);
-    assert_int_equal(f.place, 7);
+    assert_int_equal(f.change_number, 7);
 }
 
 static void a_place_is_never_given_twice(void **state)
 {
     (void)state;
     DEFER(filing_row_fini) struct filing_row f = {0};
-    assert_ok(filing_row_get(db, 1, BYTES_LIT("R1"), &f));
-    f.place = 1797816600000;
+    assert_ok(filing_row_get_by_reference(db, 1, BYTES_LIT("R1"), &f));
+    f.change_number = 1797816600000;
     for (uint64_t more = 0; more < 2; more++) {
         assert_ok(db_begin(db));
-        assert_ok(filing_row_set(db, &f));
+        assert_ok(filing_row_update(db, &f));
         assert_ok(db_commit(db));
-        assert_int_equal(f.place, 1797816600000 + more);
+        assert_int_equal(f.change_number, 1797816600000 + more);
     }
 }
 
@@ -120,9 +120,10 @@ static void an_old_filing_is_listed_at_its_court_alone(void **state)
     assert_ok(filing_list_index_each(index, db, BYTES_LIT("鲁9902"), later, keep_desk_row, &r));
     assert_int_equal(r.id, 0);
     assert_ok(filing_list_index_each(index, db, BYTES_LIT("鲁9902"), waiting, keep_desk_row, &r));
-    assert_true(r.id == 1 && r.place == 7 && !r.is_approved && !r.is_request && !r.was_referred);
+    assert_true(r.id == 1 && r.change_number == 7 && !r.is_approved && !r.is_follow_up &&
+                !r.was_referred);
     assert_ok(db_begin(db));
-    assert_ok(case_handover_set(db, &(struct case_handover){.filed_id = 1}));
+    assert_ok(case_system_queue_put_suit(db, &(struct case_system_queued_suit){.filed_id = 1}));
     assert_ok(db_commit(db));
     assert_ok(filing_list_row_get(db, 1, &r));
     assert_true(r.is_approved);
@@ -136,14 +137,14 @@ static struct filing_list_row registered_at(struct filing_list_index *index, con
     return r;
 }
 
-static void move_filing(int64_t id, const char *court, enum court_state to)
+static void move_filing(int64_t id, const char *court, enum court_filing_state to)
 {
     DEFER(filing_row_fini) struct filing_row f = {0};
     assert_ok(db_begin(db));
     assert_ok(filing_row_get_by_id(db, id, &f));
     (void)snprintf(f.court, sizeof f.court, "%s", court);
     f.state = to;
-    assert_ok(filing_row_set(db, &f));
+    assert_ok(filing_row_update(db, &f));
     assert_ok(db_commit(db));
 }
 
@@ -152,9 +153,9 @@ static void the_index_follows_a_request_and_a_transfer(void **state)
     (void)state;
     DEFER(filing_list_index_free) struct filing_list_index *index = NULL;
     assert_ok(filing_list_index_new(&index));
-    assert_true(registered_at(index, "鲁9904").has_request);
+    assert_true(registered_at(index, "鲁9904").has_pending_follow_up);
     move_filing(3, "鲁9904", COURT_REFUSED);
-    assert_false(registered_at(index, "鲁9904").has_request);
+    assert_false(registered_at(index, "鲁9904").has_pending_follow_up);
     move_filing(2, "鲁9903", COURT_ACCEPTED);
     assert_int_equal(registered_at(index, "鲁9904").id, 0);
     assert_int_equal(registered_at(index, "鲁9903").id, 2);
@@ -178,12 +179,12 @@ static void a_file_is_of_the_filings_that_name_it(void **state)
     (void)state;
     const struct hash sm3 = {0};
     struct upload     u;
-    assert_err(upload_of_filing(db, 1, &sm3, &u), GZ_MISSING);
+    assert_err(upload_find_in_filing(db, 1, &sm3, &u), GZ_MISSING);
     assert_ok(db_begin(db));
     assert_ok(upload_link_to_filing(db, 1, 1));
     assert_ok(db_commit(db));
-    assert_ok(upload_of_filing(db, 1, &sm3, &u));
-    assert_err(upload_of_filing(db, 2, &sm3, &u), GZ_MISSING);
+    assert_ok(upload_find_in_filing(db, 1, &sm3, &u));
+    assert_err(upload_find_in_filing(db, 2, &sm3, &u), GZ_MISSING);
 }
 
 /* It is a file that no filing names, until the line comes. */
@@ -192,22 +193,22 @@ static void a_held_status_goes_with_its_upload(void **state)
     (void)state;
     struct upload u;
     assert_ok(db_begin(db));
-    assert_ok(uploaded_status_set(db, 1, BYTES_LIT("R2"), 1));
+    assert_ok(status_recovery_upload_set(db, 1, BYTES_LIT("R2"), 1));
     assert_ok(db_commit(db));
-    assert_ok(uploaded_status_get(db, 1, BYTES_LIT("R2"), &u));
+    assert_ok(status_recovery_upload_get(db, 1, BYTES_LIT("R2"), &u));
     assert_int_equal(u.id, 1);
-    assert_err(uploaded_status_get(db, 2, BYTES_LIT("R2"), &u), GZ_MISSING);
+    assert_err(status_recovery_upload_get(db, 2, BYTES_LIT("R2"), &u), GZ_MISSING);
     assert_ok(db_begin(db));
     assert_ok(upload_delete_one_expired(db, 2000, &u));
     assert_ok(db_commit(db));
-    assert_err(uploaded_status_get(db, 1, BYTES_LIT("R2"), &u), GZ_MISSING);
+    assert_err(status_recovery_upload_get(db, 1, BYTES_LIT("R2"), &u), GZ_MISSING);
 }
 
 static enum gz_err add_told(const char *text)
 {
     DEFER(lost_docket_entry_fini) struct lost_docket_entry t = {.filed_id = 1};
     t.sm3 = hash_of(SUITE_GM, bytes_str(text));
-    TRY(buf_add_str(&t.told, text));
+    TRY(buf_add_str(&t.reported_json, text));
     TRY(db_begin(db));
     const enum gz_err e = lost_docket_entry_add(db, &t);
     TRY(db_commit(db));
@@ -220,22 +221,22 @@ static void a_told_step_is_asked_about_once(void **state)
     DEFER(lost_docket_entry_fini) struct lost_docket_entry t = {0};
     assert_ok(add_told("a"));
     assert_ok(add_told("a"));
-    assert_ok(lost_docket_entry_next(db, 1, 0, &t));
-    assert_err(lost_docket_entry_next(db, 1, t.id, &t), GZ_MISSING);
+    assert_ok(lost_docket_entry_next_pending(db, 1, 0, &t));
+    assert_err(lost_docket_entry_next_pending(db, 1, t.id, &t), GZ_MISSING);
     assert_ok(db_begin(db));
     assert_ok(lost_docket_entry_set_state(db, t.id, LOST_ENTRY_REJECTED));
     assert_ok(db_commit(db));
     assert_ok(add_told("a"));
-    assert_err(lost_docket_entry_next(db, 1, 0, &t), GZ_MISSING);
+    assert_err(lost_docket_entry_next_pending(db, 1, 0, &t), GZ_MISSING);
 }
 
 static void keep_number(uint64_t seq, const char *receipt_id, const char *court)
 {
-    const struct case_event_to_queue e = {.seq = seq,
-                                          .receipt_id = bytes_str(receipt_id),
-                                          .event = BYTES_LIT("{}"),
-                                          .number = BYTES_LIT("1"),
-                                          .court = bytes_str(court)};
+    const struct new_case_system_event e = {.seq = seq,
+                                            .receipt_id = bytes_str(receipt_id),
+                                            .event = BYTES_LIT("{}"),
+                                            .case_number = BYTES_LIT("1"),
+                                            .court = bytes_str(court)};
     assert_ok(db_begin(db));
     assert_ok(case_event_enqueue(db, &e));
     assert_ok(db_commit(db));
@@ -247,15 +248,15 @@ static void events_of_a_filing_wait_for_those_before_them(void **state)
     static const char receipt_id[] = "01a29f78-531a-75c1-9da2-8c9570756057";
     bool              waits = true;
     (void)state;
-    assert_ok(case_event_any_queued_for_receipt(db, bytes_str(receipt_id), &waits));
+    assert_ok(case_event_is_queued_for_receipt_id(db, bytes_str(receipt_id), &waits));
     assert_false(waits);
     keep_number(7, receipt_id, "鲁9902");
-    assert_ok(case_event_any_queued_for_receipt(db, bytes_str(receipt_id), &waits));
+    assert_ok(case_event_is_queued_for_receipt_id(db, bytes_str(receipt_id), &waits));
     assert_true(waits);
     assert_ok(db_begin(db));
     assert_ok(case_event_dequeue(db, 7));
     assert_ok(db_commit(db));
-    assert_ok(case_event_any_queued_for_receipt(db, bytes_str(receipt_id), &waits));
+    assert_ok(case_event_is_queued_for_receipt_id(db, bytes_str(receipt_id), &waits));
     assert_false(waits);
 }
 
@@ -264,16 +265,16 @@ static void a_suit_that_may_have_a_case_waits_for_a_person(void **state)
 {
     (void)state;
     DEFER(filing_row_fini) struct filing_row f = {0}, found = {0}, none = {0};
-    assert_ok(filing_row_get(db, 1, BYTES_LIT("R1"), &f));
-    f.accept_by = 5;
+    assert_ok(filing_row_get_by_reference(db, 1, BYTES_LIT("R1"), &f));
+    f.review_deadline_day = 5;
     assert_ok(db_begin(db));
-    assert_ok(filing_row_set(db, &f));
+    assert_ok(filing_row_update(db, &f));
     assert_ok(db_commit(db));
     keep_number(1, "01a2130e-8d8d-7471-9915-000000000002", "鲁9902"); /* of a later suit */
     keep_number(2, "01a2130e-8d8d-7471-9915-000000000000", "鲁9903");
-    assert_ok(filing_row_find_review_overdue(db, 5, &found));
+    assert_ok(filing_row_find_past_review_deadline(db, 5, &found));
     keep_number(3, "01a2130e-8d8d-7471-9915-000000000000", "鲁9902");
-    assert_err(filing_row_find_review_overdue(db, 5, &none), GZ_MISSING);
+    assert_err(filing_row_find_past_review_deadline(db, 5, &none), GZ_MISSING);
 }
 
 static void an_old_request_stays_with_the_desk(void **state)
@@ -281,7 +282,7 @@ static void an_old_request_stays_with_the_desk(void **state)
     (void)state;
     DEFER(filing_row_fini) struct filing_row f = {0};
     struct queued_follow_up_filing           due;
-    assert_ok(filing_row_oldest_open_follow_up(db, 2, BYTES_LIT("withdrawal"), &f));
+    assert_ok(filing_row_oldest_pending_follow_up(db, 2, BYTES_LIT("withdrawal"), &f));
     assert_string_equal(f.reference, "S1-W");
     assert_err(follow_up_queue_next_due(db, INT64_MAX, &due), GZ_MISSING);
     assert_ok(db_begin(db));

@@ -55,11 +55,12 @@ static void a_copy_of_the_folder_is_refused_while_the_true_one_is_connected(void
 
 static void a_password_may_be_saved_on_windows(void **state)
 {
-    DEFER(pg_login_fini) struct pg_login login = {0};
+    DEFER(pg_connection_settings_fini) struct pg_connection_settings login = {0};
     (void)state;
     assert_ok(file_create(in_folder("password"), BYTES_LIT("\xef\xbb\xbfp 'w\r\n"), 0600));
-    assert_ok(pg_login_init(&(struct db_server){on_server.url, in_folder("password"), "", 0},
-                            &login, &(struct buf){0}));
+    assert_ok(pg_connection_settings_init(
+        &(struct db_server){on_server.url, in_folder("password"), "", 0}, &login,
+        &(struct buf){0}));
     assert_string_equal(login.password.p, "p 'w");
 }
 
@@ -130,7 +131,7 @@ static void an_idle_connection_that_broke_is_not_felt(void **state)
     assert_int_equal(count_records(), 1);
     end_sessions();
     take_in_many(1, 1);
-    assert_int_equal(db_server_health(db).state, DB_SERVER_WELL);
+    assert_int_equal(db_server_health(db).state, DB_SERVER_HEALTHY);
 }
 
 static void a_transaction_does_not_go_on_over_a_new_connection(void **state)
@@ -171,11 +172,11 @@ static void a_server_that_is_away_is_told_and_found_again(void **state)
     assert_true(server_order("ALTER DATABASE %s ALLOW_CONNECTIONS false", on_server.name));
     end_sessions();
     assert_err(db_begin(db), GZ_BUSY);
-    assert_int_equal(db_server_health(db).state, DB_SERVER_AWAY);
+    assert_int_equal(db_server_health(db).state, DB_SERVER_UNREACHABLE);
     assert_non_null(strstr(db_server_health(db).cause, "not currently accepting"));
     assert_true(server_order("ALTER DATABASE %s ALLOW_CONNECTIONS true", on_server.name));
     for (int i = 0; i < 500 && db_begin(db) != GZ_OK; i++) usleep(20 * 1000);
-    assert_int_equal(db_server_health(db).state, DB_SERVER_WELL);
+    assert_int_equal(db_server_health(db).state, DB_SERVER_HEALTHY);
 }
 
 static void nothing_is_written_to_a_server_that_lacks_a_commit(void **state)
@@ -185,7 +186,7 @@ static void nothing_is_written_to_a_server_that_lacks_a_commit(void **state)
     assert_ok(alter_rows(db, "UPDATE last_commit SET n = n - 1"));
     end_sessions();
     assert_err(db_begin(db), GZ_IO);
-    assert_int_equal(db_server_health(db).state, DB_SERVER_SET_BACK);
+    assert_int_equal(db_server_health(db).state, DB_SERVER_LOST_COMMITS);
     reopen();
     take_in_many(1, 1);
 }

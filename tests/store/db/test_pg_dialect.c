@@ -56,10 +56,10 @@ static bool is_prepared(struct db *db, const char *sql, int n)
         Oid types[PG_PARAMETERS_MAX];
         for (int i = 0; i < n; i++) types[i] = choice >> i & 1 ? PG_INT8 : 0;
         DEFER(pg_result_free)
-        PGresult *r = PQprepare(pg_link_raw(db), "", (char *)text.p, n, types);
+        PGresult *r = PQprepare(pg_link_raw_connection(db), "", (char *)text.p, n, types);
         if (PQresultStatus(r) == PGRES_COMMAND_OK) return true;
     }
-    print_error("%s", PQerrorMessage(pg_link_raw(db)));
+    print_error("%s", PQerrorMessage(pg_link_raw_connection(db)));
     return false;
 }
 
@@ -67,7 +67,7 @@ static bool is_prepared(struct db *db, const char *sql, int n)
 static bool names_its_columns(struct bytes sql)
 {
     if (sql_has_phrase(sql, "SELECT *") || sql_has_phrase(sql, ". *")) return false;
-    (void)sql_take_until(&sql, "INTO");
+    (void)sql_take_until_phrase(&sql, "INTO");
     return sql_next_token(&sql).n == 0 || sql_begins_with(sql, "(");
 }
 

@@ -1,5 +1,5 @@
 /* The statement macros bind each argument by its type, in order. */
-#include "store/db/sql.h"
+#include "store/db/sql_query_helpers.h"
 #include "store/store_fixture.h"
 
 static enum gz_err check_bound_values(void)

@@ -5,8 +5,8 @@
 #include "store/litigation/filing_file.h"
 #include "store/litigation/filing_todo.h"
 #include "store/litigation/website_filing.h"
-#include "store/litigation/suit.h"
-#include "store/people/account.h"
+#include "store/litigation/suit_table.h"
+#include "store/people/user_account.h"
 #include "store/robot/robot_task.h"
 #include "store/store_fixture.h"
 
@@ -41,7 +41,7 @@ static void what_a_robot_files_is_not_due_here(void **state)
     (void)state;
     assert_ok(db_begin(db));
     DEFER(filing_fini) struct filing f = add_one("s", 7);
-    const struct website_filing_row  s = {.filing_id = f.id, .system = "site", .task_id = 1};
+    const struct website_filing_row  s = {.filing_id = f.id, .website = "site", .task_id = 1};
     assert_ok(website_filing_put(db, &s));
     assert_ok(db_commit(db));
     assert_ok(filing_list_due_ids(db, 8, ids, 4, &n));
@@ -58,23 +58,24 @@ static enum gz_err join_receipt(void *ctx, const char *receipt)
 static void receipts_of_other_suits_are_known(void **state)
 {
     DEFER(buf_fini) struct buf all = {0};
-    struct robot_task          t = {.flow = "court-filing", .state = ROBOT_DONE};
+    struct robot_task          t = {.script_name = "court-filing", .state = ROBOT_DONE};
     (void)state;
     assert_ok(db_begin(db));
     DEFER(filing_fini) struct filing f = add_one("r", 7), g = add_one("q", 7);
-    struct website_filing_row        s = {.filing_id = f.id, .system = "甲", .task_id = 99};
-    (void)snprintf(s.receipt, sizeof s.receipt, "S-1");
+    struct website_filing_row        s = {.filing_id = f.id, .website = "甲", .task_id = 99};
+    (void)snprintf(s.receipt_number, sizeof s.receipt_number, "S-1");
     assert_ok(website_filing_put(db, &s));
     t.matter_id = g.matter_id;
     assert_ok(robot_task_add(db, &t));
-    s = (struct website_filing_row){.filing_id = g.id, .system = "甲", .task_id = t.id};
+    s = (struct website_filing_row){.filing_id = g.id, .website = "甲", .task_id = t.id};
     assert_ok(website_filing_put(db, &s));
-    struct website_filing_query any = {.system = BYTES_LIT("甲")}, own = any, elsewhere = any;
+    struct other_website_filings_query any = {.website = BYTES_LIT("甲")}, own = any,
+                                       elsewhere = any;
     own.task_id = t.id;
-    elsewhere.system = BYTES_LIT("乙");
-    assert_err(website_filing_list_receipts(db, &any, join_receipt, &all), GZ_BUSY);
-    assert_ok(website_filing_list_receipts(db, &own, join_receipt, &all));
-    assert_ok(website_filing_list_receipts(db, &elsewhere, join_receipt, &all));
+    elsewhere.website = BYTES_LIT("乙");
+    assert_err(website_filing_list_other_receipts(db, &any, join_receipt, &all), GZ_BUSY);
+    assert_ok(website_filing_list_other_receipts(db, &own, join_receipt, &all));
+    assert_ok(website_filing_list_other_receipts(db, &elsewhere, join_receipt, &all));
     assert_ok(db_commit(db));
     assert_true(bytes_eq(buf_bytes(&all), BYTES_LIT("S-1 ")));
 }
@@ -97,11 +98,11 @@ static void a_filing_comes_back_whole(void **state)
     assert_int_equal(at_s, 7);
 
     first.context = (struct filing_delivery_state){
-        .state = FILING_UNKNOWN, .fence_s = 907, .sent_s = 7, .tries = 3};
+        .state = FILING_UNKNOWN, .in_flight_until_s = 907, .sent_s = 7, .retry_count = 3};
     first.due_s = 0;
     assert_ok(buf_add_str(&first.status, "{}"));
     assert_ok(db_begin(db));
-    assert_ok(filing_set(db, &first));
+    assert_ok(filing_update(db, &first));
     assert_ok(db_commit(db));
     assert_ok(filing_get(db, BYTES_LIT("b"), &found));
     assert_memory_equal(&found.context, &first.context, sizeof found.context);
@@ -116,29 +117,31 @@ static void files_are_known_by_their_content(void **state)
     (void)state;
     assert_ok(db_begin(db));
     DEFER(filing_fini) struct filing f = add_one("a", 1);
-    struct filing_file               paper = {.filing_id = f.id, .content = hash_n(1), .size = 5};
-    struct filing_file               original = {.filing_id = f.id,
-                                                 .content = hash_n(2),
-                                                 .size = 9,
-                                                 .record = "01a2988c-ae74-7a5b-8226-300073065bd1"};
-    assert_ok(buf_add_str(&paper.sealed, "paper"));
+    struct filing_file               paper = {.filing_id = f.id, .sm3 = hash_n(1), .size = 5};
+    struct filing_file               original = {
+                      .filing_id = f.id,
+                      .sm3 = hash_n(2),
+                      .size = 9,
+                      .evidence_number = "01a2988c-ae74-7a5b-8226-300073065bd1",
+    };
+    assert_ok(buf_add_str(&paper.encrypted_content, "paper"));
     assert_ok(filing_file_add(db, &paper));
     assert_ok(filing_file_add(db, &paper)); /* named twice by the line */
     assert_ok(filing_file_add(db, &original));
     assert_ok(filing_file_next_to_upload(db, f.id, 100, 0, &next));
-    assert_true(hash_eq(next.content, paper.content) && next.sealed.n == 5);
+    assert_true(hash_eq(next.sm3, paper.sm3) && next.encrypted_content.n == 5);
     const int64_t first_id = next.id;
     assert_ok(filing_file_next_to_upload(db, f.id, 100, first_id, &next));
-    assert_string_equal(next.record, original.record);
+    assert_string_equal(next.evidence_number, original.evidence_number);
     assert_err(filing_file_next_to_upload(db, f.id, 100, next.id, &next), GZ_MISSING);
     assert_ok(filing_file_set_uploaded(db, first_id, 100));
     assert_ok(filing_file_next_to_upload(db, f.id, 100, 0, &next));
-    assert_string_equal(next.record, original.record);
+    assert_string_equal(next.evidence_number, original.evidence_number);
     assert_ok(filing_file_set_uploaded(db, next.id, 100));
     assert_err(filing_file_next_to_upload(db, f.id, 100, 0, &next), GZ_MISSING);
     assert_ok(filing_file_next_to_upload(db, f.id, 101, 0,
                                          &next)); /* the court keeps them for some days */
-    assert_ok(filing_file_mark_none_uploaded(db, f.id));
+    assert_ok(filing_file_reset_upload_marks(db, f.id));
     assert_ok(filing_file_next_to_upload(db, f.id, 1, 0, &next));
     assert_ok(db_commit(db));
     filing_file_fini(&paper);
@@ -164,7 +167,7 @@ static void a_task_told_twice_is_one(void **state)
     assert_ok(filing_todo_put(db, &refused));
     assert_ok(filing_todo_list(db, f.id, count_todo, &n));
     assert_int_equal(n, 2);
-    assert_ok(filing_todo_clear_transient(db, f.id)); /* a ruling waits for a person */
+    assert_ok(filing_todo_remove_auto_closing_tasks(db, f.id)); /* a ruling waits for a person */
     assert_err(filing_todo_mark_done(db, f.id, FILING_TASK_FEE), GZ_MISSING);
     assert_ok(filing_todo_mark_done(db, f.id, FILING_TASK_REFUSED));
     assert_ok(db_commit(db));
@@ -175,15 +178,15 @@ static void the_feed_begins_empty(void **state)
     DEFER(court_sync_state_fini) struct court_sync_state feed = {0};
     (void)state;
     assert_ok(court_sync_state_get(db, &feed));
-    assert_true(feed.next[0] == 0 && feed.whole_ms == 0 && feed.policy.n == 0);
-    (void)snprintf(feed.next, sizeof feed.next, "41");
+    assert_true(feed.next_cursor[0] == 0 && feed.full_read_ms == 0 && feed.court_rules.n == 0);
+    (void)snprintf(feed.next_cursor, sizeof feed.next_cursor, "41");
     assert_ok(db_begin(db));
     assert_ok(court_sync_state_set(db, &feed));
     assert_ok(court_sync_state_set(db, &feed));
     assert_ok(db_commit(db));
-    feed.next[0] = 0;
+    feed.next_cursor[0] = 0;
     assert_ok(court_sync_state_get(db, &feed));
-    assert_string_equal(feed.next, "41");
+    assert_string_equal(feed.next_cursor, "41");
 }
 
 int main(void)

@@ -1,15 +1,15 @@
 /* Which loan is looked at when, and what a look that was overtaken may still store. */
-#include "store/litigation/screening_queue.h"
+#include "store/litigation/pre_suit_screening_queue.h"
 
-#include "store/litigation/loan_change.h"
-#include "store/litigation/list_entry_cache.h"
+#include "store/litigation/loan_change_feed.h"
+#include "store/litigation/loan_and_suit_list_cache.h"
 #include "store/store_fixture.h"
 
 enum { NOW_MS = 100000, LATER_MS = 200000, MAX = 4 };
 
 struct due {
-    size_t               n;
-    struct due_screening list[MAX];
+    size_t                        n;
+    struct loan_due_for_screening list[MAX];
 };
 
 static void take_kind(struct matter *m, const char *kind)
@@ -22,24 +22,24 @@ static void take_kind(struct matter *m, const char *kind)
     assert_ok(matter_advance(db, m, 1, r.fingerprint));
 }
 
-static struct due due_with(struct screening_cursor to)
+static struct due due_with(struct screening_queue_progress to)
 {
-    struct screening_cursor from;
-    struct due              d;
-    assert_ok(screening_cursor_get(db, &from));
-    assert_ok(loan_records_newest_id(db, &to.after_record));
-    assert_ok(loan_changes_last_position(db, &to.after_change));
-    assert_ok(screening_cursor_advance(db, &from, &to));
+    struct screening_queue_progress from;
+    struct due                      d;
+    assert_ok(screening_queue_get_progress(db, &from));
+    assert_ok(newest_record_id_get(db, &to.last_record_id));
+    assert_ok(loan_change_feed_last_position(db, &to.last_change_number));
+    assert_ok(screening_queue_enqueue_changed_loans(db, &from, &to));
     assert_ok(screening_queue_list_due(db, NOW_MS, d.list, MAX, &d.n));
     return d;
 }
 
 static struct due due_now(void)
 {
-    return due_with((struct screening_cursor){0});
+    return due_with((struct screening_queue_progress){0});
 }
 
-static bool is_overtaken(const struct due_screening *look, int64_t next_ms)
+static bool is_overtaken(const struct loan_due_for_screening *look, int64_t next_ms)
 {
     bool is = false;
     assert_ok(screening_queue_reschedule(db, look, next_ms, &is));
@@ -54,7 +54,7 @@ static void end_all(struct due d)
 /* Three loans that were looked at, of which the first is listed. */
 static void add_loans(struct matter m[3])
 {
-    DEFER(cached_list_entry_fini) struct cached_list_entry o = {.basis = 1};
+    DEFER(cached_list_entry_fini) struct cached_list_entry o = {.source_version = 1};
     assert_ok(db_begin(db));
     for (size_t i = 0; i < 3; i++) {
         add_matter(i, &m[i]);
@@ -62,8 +62,8 @@ static void add_loans(struct matter m[3])
     }
     end_all(due_now());
     o.matter_id = m[0].id;
-    assert_ok(buf_add_str(&o.sealed, "in default"));
-    assert_ok(list_entry_cache_put(db, &o));
+    assert_ok(buf_add_str(&o.encrypted_entry, "in default"));
+    assert_ok(list_cache_put(db, &o));
 }
 
 static void news_come_first_for_loans_that_are_listed_then_the_newest(void **state)
@@ -109,10 +109,10 @@ static void one_that_waits_for_the_courts_goes_before_a_night_s_work(void **stat
     struct matter m[3];
     (void)state;
     add_loans(m);
-    const struct due all = due_with((struct screening_cursor){.terms = 1});
+    const struct due all = due_with((struct screening_queue_progress){.default_rules_hash = 1});
     assert_true(all.n == 3 && all.list[2].loan_id == m[2].id);
     assert_false(is_overtaken(&all.list[2], NOW_MS - 1));
-    const struct due d = due_with((struct screening_cursor){.terms = 1});
+    const struct due d = due_with((struct screening_queue_progress){.default_rules_hash = 1});
     assert_true(d.n == 3 && d.list[0].loan_id == m[2].id && d.list[1].loan_id == m[0].id);
     assert_ok(db_commit(db));
 }
@@ -122,34 +122,36 @@ static void other_answers_are_about_listed_loans_and_other_terms_about_all(void 
     struct matter m[3];
     (void)state;
     add_loans(m);
-    struct due d = due_with((struct screening_cursor){.settings = 1, .day = 5});
+    struct due d = due_with((struct screening_queue_progress){.settings_hash = 1, .day = 5});
     assert_true(d.n == 1 && d.list[0].loan_id == m[0].id);
     end_all(d);
-    d = due_with((struct screening_cursor){.settings = 1, .terms = 1, .day = 5});
+    d = due_with(
+        (struct screening_queue_progress){.settings_hash = 1, .default_rules_hash = 1, .day = 5});
     assert_true(d.n == 3 && d.list[0].loan_id == m[0].id);
     end_all(d);
-    d = due_with(
-        (struct screening_cursor){.settings = 1, .terms = 1, .day = 4}); /* the clock went back */
+    d = due_with((struct screening_queue_progress){
+        .settings_hash = 1, .default_rules_hash = 1, .day = 4}); /* the clock went back */
     assert_int_equal(d.n, 3);
     assert_ok(db_commit(db));
 }
 
 static void a_destroyed_loan_is_looked_at_once_more(void **state)
 {
-    struct matter     m[3];
-    struct loan_flags signs;
+    struct matter               m[3];
+    struct loan_screening_flags signs;
     (void)state;
     add_loans(m);
-    assert_ok(loan_flags_get(db, m[0].id, &signs));
-    assert_true(signs.is_drawn && signs.is_listed && !signs.is_noticed && !signs.has_suits);
+    assert_ok(loan_screening_flags_get(db, m[0].id, &signs));
+    assert_true(signs.has_drawdown && signs.has_list_entry && !signs.has_debtor_notice &&
+                !signs.has_suits);
     m[0].wrapped_key[0] = 0;
     m[0].wrapped_key_n = MATTER_ERASED_SIZE;
     assert_ok(matter_set_key(db, &m[0]));
     const struct due d = due_now();
-    assert_ok(loan_flags_get(db, m[0].id, &signs));
-    assert_true(d.n == 1 && !signs.is_drawn && signs.is_listed);
+    assert_ok(loan_screening_flags_get(db, m[0].id, &signs));
+    assert_true(d.n == 1 && !signs.has_drawdown && signs.has_list_entry);
     assert_false(is_overtaken(&d.list[0], SCREENING_GONE));
-    assert_int_equal(due_with((struct screening_cursor){.terms = 1}).n, 2);
+    assert_int_equal(due_with((struct screening_queue_progress){.default_rules_hash = 1}).n, 2);
     assert_ok(db_commit(db));
 }
 

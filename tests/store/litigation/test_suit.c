@@ -1,7 +1,7 @@
 /* Suits: what is stored comes back, and nobody approves what he drafted. */
-#include "store/litigation/suit.h"
+#include "store/litigation/suit_table.h"
 
-#include "store/people/account.h"
+#include "store/people/user_account.h"
 #include "store/store_fixture.h"
 
 static int64_t add_account(const char *name)
@@ -27,7 +27,7 @@ static void assert_approval_outlasts_drafts(struct suit *s)
     for (int drafts = 0; drafts < 2; drafts++) {
         int64_t listed_ms = 0;
         assert_ok(db_begin(db));
-        assert_ok(suit_set(db, s));
+        assert_ok(suit_update(db, s));
         assert_ok(db_commit(db));
         assert_ok(suit_list_metadata(db, note_approval, &listed_ms));
         assert_int_equal(listed_ms, approved_ms);
@@ -41,12 +41,12 @@ static void a_suit_comes_back_whole(void **state)
                                       .state = SUIT_DRAFTED,
                                       .version = 1,
                                       .drafted_ms = 5,
-                                      .content = hash_n(3)};
+                                      .content_hash = hash_n(3)};
     DEFER(suit_fini) struct suit found = {0};
     struct matter                m;
     uint64_t                     count;
     (void)state;
-    assert_ok(buf_add_str(&s.sealed, "sealed"));
+    assert_ok(buf_add_str(&s.encrypted_draft, "sealed"));
     assert_ok(db_begin(db));
     add_matter(1, &m);
     s.matter_id = m.id;
@@ -55,16 +55,16 @@ static void a_suit_comes_back_whole(void **state)
     assert_ok(suit_add(db, &s));
     assert_ok(db_commit(db));
     assert_ok(suit_get(db, BYTES_LIT("S20261221-0001"), &found));
-    assert_true(found.id == s.id && found.approved_by == 0 && found.sealed.n == 6);
-    assert_true(hash_eq(found.content, s.content));
+    assert_true(found.id == s.id && found.approved_by == 0 && found.encrypted_draft.n == 6);
+    assert_true(hash_eq(found.content_hash, s.content_hash));
 
     found.state = SUIT_APPROVED;
     found.approved_ms = 9;
     found.approved_by = found.drafted_by;
     assert_ok(db_begin(db));
-    ASSERT_REFUSED(db, suit_set(db, &found)); /* the database itself refuses */
+    ASSERT_REFUSED(db, suit_update(db, &found)); /* the database itself refuses */
     found.approved_by = other;
-    assert_ok(suit_set(db, &found));
+    assert_ok(suit_update(db, &found));
     assert_ok(db_commit(db));
     assert_ok(suit_get_newest_of_loan(db, m.id, &found));
     assert_int_equal(found.approved_by, other);

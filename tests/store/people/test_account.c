@@ -1,5 +1,5 @@
 /* Accounts: found by name, changed by whole rows, damaged ones told. */
-#include "store/people/account.h"
+#include "store/people/user_account.h"
 
 #include "store/store_fixture.h"
 
@@ -26,7 +26,7 @@ static void what_was_added_is_found_and_changed(void **state)
     found.is_disabled = true;
     found.failures = 3;
     assert_ok(db_begin(db));
-    assert_ok(account_set(db, &found));
+    assert_ok(account_update(db, &found));
     assert_ok(db_commit(db));
     assert_ok(account_get_by_id(db, a.id, &a));
     assert_true(a.is_disabled && a.failures == 3);

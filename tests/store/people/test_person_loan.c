@@ -17,7 +17,7 @@ static enum gz_err note_loan(void *ctx, const struct person_loan *p)
 }
 
 static void add_loan(const uint8_t person[PERSON_HASH_SIZE], int64_t matter_id,
-                     enum person_role role)
+                     enum loan_participant_role role)
 {
     struct person_loan p = {.matter_id = matter_id, .role = role};
     memcpy(p.person, person, sizeof p.person);
@@ -36,7 +36,7 @@ static void each_finds_his_own(void **state)
     add_loan(one, m[1].id, PERSON_OWNER); /* said twice */
     add_loan(other, m[0].id, PERSON_BORROWER);
     assert_ok(db_commit(db));
-    assert_ok(person_loan_list(db, one, note_loan, &f));
+    assert_ok(person_list_loan_roles(db, one, note_loan, &f));
     assert_int_equal(f.n, 2);
     assert_true(f.rows[0].matter_id == m[1].id && f.rows[0].role == PERSON_OWNER);
     assert_true(f.rows[1].matter_id == m[0].id && f.rows[1].role == PERSON_GUARANTOR);
@@ -54,7 +54,7 @@ static void a_loan_takes_its_rows_along(void **state)
     add_loan(one, m.id, PERSON_BORROWER);
     assert_ok(person_loan_remove(db, m.id));
     assert_ok(db_commit(db));
-    assert_ok(person_loan_list(db, one, note_loan, &f));
+    assert_ok(person_list_loan_roles(db, one, note_loan, &f));
     assert_int_equal(f.n, 0);
 }
 
@@ -74,13 +74,13 @@ static void records_of_parties_come_in_their_order(void **state)
         assert_ok(record_add(db, &r, &e));
         ids[i] = r.id;
     }
-    assert_ok(person_index_next_record(db, &id, &matter_id));
+    assert_ok(person_index_next_unindexed_record(db, &id, &matter_id));
     assert_true(id == ids[0] && matter_id == m.id);
-    assert_ok(person_index_set_cursor(db, id));
-    assert_ok(person_index_next_record(db, &id, &matter_id));
+    assert_ok(person_index_mark_records_processed(db, id));
+    assert_ok(person_index_next_unindexed_record(db, &id, &matter_id));
     assert_int_equal(id, ids[2]);
-    assert_ok(person_index_set_cursor(db, id));
-    assert_err(person_index_next_record(db, &id, &matter_id), GZ_MISSING);
+    assert_ok(person_index_mark_records_processed(db, id));
+    assert_err(person_index_next_unindexed_record(db, &id, &matter_id), GZ_MISSING);
     assert_ok(db_commit(db));
 }
 

@@ -7,12 +7,12 @@
 
 static int64_t loan;
 
-static int64_t add_task(const char *flow, enum robot_state state, int64_t ended_ms)
+static int64_t add_task(const char *flow, enum robot_task_state state, int64_t ended_ms)
 {
     struct robot_task t = {
         .matter_id = loan, .state = state, .created_ms = 1, .ended_ms = ended_ms};
-    (void)snprintf(t.flow, sizeof t.flow, "%s", flow);
-    assert_ok(buf_add_str(&t.sealed, "sealed"));
+    (void)snprintf(t.script_name, sizeof t.script_name, "%s", flow);
+    assert_ok(buf_add_str(&t.encrypted_data, "sealed"));
     assert_ok(robot_task_add(db, &t));
     robot_task_fini(&t);
     return t.id;
@@ -50,7 +50,7 @@ static void open_ones_and_late_ones_the_newest_first(void **state)
     assert_int_equal(s.heads[2].state, ROBOT_STOPPED);
     /* The loan was asked for anew: nobody has to mend the old task. */
     assert_int_equal(s.heads[3].state, ROBOT_CANCELLED);
-    assert_string_equal(s.heads[3].flow, "ledger");
+    assert_string_equal(s.heads[3].script_name, "ledger");
 }
 
 int main(void)

@@ -6,19 +6,20 @@
 
 enum { NOW_MS = 1000 * 1000 };
 
-static void add_task(int64_t matter_id, const char *flow, enum robot_state state, int64_t from_ms)
+static void add_task(int64_t matter_id, const char *flow, enum robot_task_state state,
+                     int64_t from_ms)
 {
     struct robot_task t = {.matter_id = matter_id, .state = state, .not_before_ms = from_ms};
-    (void)snprintf(t.flow, sizeof t.flow, "%s", flow);
-    assert_ok(buf_add_str(&t.sealed, "sealed"));
+    (void)snprintf(t.script_name, sizeof t.script_name, "%s", flow);
+    assert_ok(buf_add_str(&t.encrypted_data, "sealed"));
     assert_ok(robot_task_add(db, &t));
     robot_task_fini(&t);
 }
 
 static void demand_counts_what_may_begin(void **state)
 {
-    struct matter        m;
-    struct robot_backlog ledger, customer;
+    struct matter             m;
+    struct robot_task_backlog ledger, customer;
     (void)state;
     assert_ok(db_begin(db));
     add_matter(1, &m);
@@ -37,13 +38,13 @@ static void demand_counts_what_may_begin(void **state)
     assert_int_equal(customer.running, 1);
 }
 
-static enum gz_err take_seen(void *ctx, const struct robot_last_contact *r)
+static enum gz_err take_seen(void *ctx, const struct robot_heartbeat *r)
 {
     *(int64_t *)ctx = r->seen_ms;
     return GZ_OK;
 }
 
-static enum gz_err take_browser(void *ctx, const struct robot_last_contact *r)
+static enum gz_err take_browser(void *ctx, const struct robot_heartbeat *r)
 {
     memcpy(ctx, r->browser.p, r->browser.n);
     return GZ_OK;
@@ -51,12 +52,12 @@ static enum gz_err take_browser(void *ctx, const struct robot_last_contact *r)
 
 static int64_t see_robot(int64_t at_ms, const char *browser)
 {
-    const struct robot_last_contact r = {BYTES_LIT("r1"), bytes_str(browser), at_ms};
-    int64_t                         seen_ms = 0;
+    const struct robot_heartbeat r = {BYTES_LIT("r1"), bytes_str(browser), at_ms};
+    int64_t                      seen_ms = 0;
     assert_ok(db_begin(db));
-    assert_ok(robot_last_contact_put(db, &r));
+    assert_ok(robot_heartbeat_put(db, &r));
     assert_ok(db_commit(db));
-    assert_ok(robot_last_contact_list(db, 0, take_seen, &seen_ms));
+    assert_ok(robot_heartbeat_list(db, 0, take_seen, &seen_ms));
     return seen_ms;
 }
 
@@ -68,7 +69,7 @@ static void idle_robot_writes_seldom(void **state)
     assert_int_equal(see_robot(NOW_MS + 2000, ""), NOW_MS);
     assert_int_equal(see_robot(NOW_MS + 3000, "chrome 1"), NOW_MS + 3000); /* news */
     assert_int_equal(see_robot(NOW_MS + 13000, ""), NOW_MS + 13000);
-    assert_ok(robot_last_contact_list(db, 0, take_browser, browser));
+    assert_ok(robot_heartbeat_list(db, 0, take_browser, browser));
     assert_string_equal(browser, "chrome 1"); /* a beat does not name it */
 }
 

@@ -1,5 +1,5 @@
 /**
- * Encrypts a customer's file for the court, in the format of src/app/people/sealed_file.h. The
+ * Encrypts a customer's file for the court, in the format of src/app/people/sm2_encrypted_file.h. The
  * library needs BigInt, so pages import this module only when they use it.
  */
 import { sm2, sm4 } from 'sm-crypto-v2'

@@ -1,6 +1,6 @@
 /**
  * Checks that a file opens before the phone encrypts it, because the bank cannot see the file and
- * the court would reject it much later. The verdicts and messages match src/app/file_readable_check.c.
+ * the court would reject it much later. The verdicts and messages match src/app/uploaded_file_open_check.c.
  */
 import { contentTypeOf, leadingBytes } from '../common/content-type'
 import { checkJpeg, checkPng } from './picture-check'

@@ -1,4 +1,4 @@
-/** Checks that an image file is complete. src/document/picture_check.c explains the same rules. */
+/** Checks that an image file is complete. src/document/image_integrity_check.c explains the same rules. */
 import { Inflate, Z_SYNC_FLUSH } from 'pako'
 import type { Verdict } from './file-check'
 

@@ -2,7 +2,7 @@ import { Verifier } from 'verify-core'
 import type { Dropped } from '../open/verify/dropped'
 import { EVIDENCE, fromBase64, unpack } from '../open/verify/embedded'
 
-/** Reads what src/document/self_checking_page.c and the build have embedded in this file. */
+/** Reads what src/document/self_checking_html_page.c and the build have embedded in this file. */
 
 const POLICY = 'policy.txt'
 const NAMES = 'names.json'

@@ -2,54 +2,54 @@
 
 #include <string.h>
 
-#include "api/list_output.h"
+#include "api/table_export.h"
 #include "api/litigation/progress/deadline_view.h"
-#include "api/litigation/record_actions.h"
-#include "api/litigation/suits_page.h"
+#include "api/litigation/record_edit_actions.h"
+#include "api/litigation/suit_list_page.h"
 #include "app/audit_note.h"
-#include "app/litigation/deadline/enter_event.h"
-#include "app/litigation/history/manual_entry_form.h"
+#include "app/litigation/deadline/enter_deadline_event.h"
+#include "app/litigation/history/manual_event_forms.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 #include "host/json_ref.h"
 #include "store/evidence/search.h"
-#include "store/litigation/suit.h"
-#include "store/litigation/waiver.h"
+#include "store/litigation/suit_table.h"
+#include "store/litigation/rights_waiver_request.h"
 
-struct deadline_call {
-    struct litigation    *l;
-    struct suit           suit; /* id 0: the path names a loan, not a suit. */
-    struct loaded_suit    loaded;
-    struct loan_deadlines loan;
+struct deadline_request {
+    struct litigation_context *l;
+    struct suit                suit; /* id 0: the path names a loan, not a suit. */
+    struct loaded_suit         loaded;
+    struct loan_deadlines      loan;
 };
 
-static void deadline_call_fini(struct deadline_call *c)
+static void deadline_request_fini(struct deadline_request *c)
 {
     loan_deadlines_fini(&c->loan);
     loaded_suit_fini(&c->loaded);
     suit_fini(&c->suit);
-    litigation_release(&c->l);
+    litigation_context_release(&c->l);
 }
 
-static enum gz_err load_requested_deadlines(const struct suits_page *p, struct page_call *call,
-                                            struct deadline_call *out)
+static enum gz_err load_requested_deadlines(const struct litigation_pages_context *p,
+                                            struct page_call *call, struct deadline_request *out)
 {
-    TRY(litigation_acquire(p->site->pool, &out->l, &call->why));
-    out->loaded = loaded_suit_of(out->l->bank, out->l->db, &out->suit);
-    enum gz_err e = suit_get(out->l->db, call->names[0], &out->suit);
+    TRY(litigation_context_acquire(p->site->pool, &out->l, &call->why));
+    out->loaded = loaded_suit_init(out->l->bank, out->l->db, &out->suit);
+    enum gz_err e = suit_get(out->l->db, call->path_values[0], &out->suit);
     int64_t     matter_id = out->suit.matter_id;
-    if (e == GZ_MISSING) e = search_matter(out->l->db, call->names[0], &matter_id);
+    if (e == GZ_MISSING) e = search_matter(out->l->db, call->path_values[0], &matter_id);
     if (e == GZ_OK)
-        e = loan_deadlines_of_suit(out->l, &call->permit, matter_id, &out->loaded,
-                                   date_in_beijing(call->now), &out->loan);
+        e = loan_deadlines_read_with_suit(out->l, &call->permit, matter_id, &out->loaded,
+                                          date_in_beijing(call->now), &out->loan);
     if (e == GZ_MISSING) (void)buf_add_str(&call->why, "贷款或案件不存在，或属于其他支行");
     return e;
 }
 
 static enum gz_err get_deadlines(void *ctx, struct page_call *call, json_t **answer)
 {
-    DEFER(deadline_call_fini) struct deadline_call c = {0};
+    DEFER(deadline_request_fini) struct deadline_request c = {0};
     TRY(load_requested_deadlines(ctx, call, &c));
     DEFER(json_unref) json_t            *unfiled = unfiled_draft_suit_reference(c.l->db, &c.loan);
     const struct deadline_action_context offer = {&c.loan, &call->who, unfiled};
@@ -58,101 +58,107 @@ static enum gz_err get_deadlines(void *ctx, struct page_call *call, json_t **ans
 
 static enum gz_err get_deadlines_if_withdrawn(void *ctx, struct page_call *call, json_t **answer)
 {
-    DEFER(deadline_call_fini) struct deadline_call c = {0};
+    DEFER(deadline_request_fini) struct deadline_request c = {0};
     TRY(load_requested_deadlines(ctx, call, &c));
     if (c.suit.id != 0) return deadlines_if_withdrawn_json(&c.loan, c.suit.reference, answer);
     return refuse(&call->why, GZ_MALFORMED, "撤诉须指定案件：请填写案件编号");
 }
 
 static const struct deadline_action_handler {
-    /* `act` is the action's name, and `done` the message shown after it succeeds. `status_done`
-     * replaces that message if the action concerns a loan's sale or write-off. */
-    const char *act, *done, *status_done;
-    enum gz_err (*run)(struct event_entry_request *x);
+    /* `success_message` is shown after the action succeeds. `loan_status_message` replaces it if
+     * the action concerns a loan's sale or write-off. */
+    const char *action_name, *success_message, *loan_status_message;
+    enum gz_err (*run)(struct deadline_action_request *x);
 } days_steps[] = {
-    {"enter", "已登记，期限已重新计算。", NULL, enter_event},
-    {"take_back", "已撤销，期限已重新计算。", "已撤销。", revoke_event},
-    {"asked", "已记录。", NULL, record_court_inquiry},
-    {"name_party", "已指明当事人，期限已重新计算。", NULL, assign_record_party},
-    {"waive", "已提交复核。同意前本项照常提醒。", NULL, waive_right},
-    {"confirm", "已同意，本项不再提醒。", "已同意，贷款状态已登记。", confirm_waiver},
-    {"send_back", "已退回，本项照常提醒。", "已退回，贷款状态不变。", reject_waiver},
+    {"enter", "已登记，期限已重新计算。", NULL, enter_manual_loan_event},
+    {"take_back", "已撤销，期限已重新计算。", "已撤销。", revoke_manual_loan_event},
+    {"asked", "已记录。", NULL, record_deadline_inquiry_to_court},
+    {"name_party", "已指明当事人，期限已重新计算。", NULL, resolve_unclear_record_party},
+    {"waive", "已提交复核。同意前本项照常提醒。", NULL, request_waiver_of_right},
+    {"confirm", "已同意，本项不再提醒。", "已同意，贷款状态已登记。",
+     confirm_waiver_or_status_change},
+    {"send_back", "已退回，本项照常提醒。", "已退回，贷款状态不变。",
+     reject_waiver_or_status_change},
     {"prefer", "已改按本行的登记计算。", NULL, prefer_manual_entry_over_docket},
     {"verify", "已确认。", NULL, confirm_manual_entry},
     {"difference", "差额已确认。此后到账的款项仍可登记。", NULL, confirm_enforcement_shortfall},
 };
 
-static enum gz_err post_deadline_event(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_deadline_action(void *ctx, struct page_call *call, json_t **answer)
 {
-    DEFER(deadline_call_fini) struct deadline_call c = {0};
-    const struct deadline_action_handler          *step = days_steps;
+    DEFER(deadline_request_fini) struct deadline_request c = {0};
+    const struct deadline_action_handler                *step = days_steps;
     TRY(load_requested_deadlines(ctx, call, &c));
     while (step < days_steps + COUNT_OF(days_steps) &&
-           !bytes_eq(bytes_str(step->act), json_member_bytes(call->body, "act")))
+           !bytes_eq(bytes_str(step->action_name), json_member_bytes(call->body, "act")))
         step++;
     if (step == days_steps + COUNT_OF(days_steps))
         return refuse(&call->why, GZ_MALFORMED,
                       "请写明 act：enter、take_back、asked、waive、confirm、send_back、"
                       "name_party、prefer、verify、difference");
-    DEFER(event_entry_request_fini)
-    struct event_entry_request x = {
-        .by = {c.l->bank, c.l->db, &call->who, &call->permit, call->now},
-        .loan = &c.loan,
-        .said = call->body,
+    DEFER(deadline_action_request_fini)
+    struct deadline_action_request x = {
+        .context = {c.l->bank, c.l->db, &call->who, &call->permit, call->now},
+        .deadlines = &c.loan,
+        .input = call->body,
         .why = &call->why};
     TRY(read_form_field_upload(call, "proof", &x.scan));
     const struct manual_entry_form *form =
         manual_entry_form_of_event(json_member_str(call->body, "event"));
-    if (step->run == enter_event && form != NULL) audit_note_item_label(form->title);
+    if (step->run == enter_manual_loan_event && form != NULL)
+        audit_note_set_item_label(form->title);
     TRY(step->run(&x));
-    c.l->recorded(c.l->ctx);
+    c.l->on_new_records(c.l->ctx);
     const struct manual_entry *about =
-        loan_deadlines_entry(&c.loan, json_member_str(x.entry, "about"));
-    const bool is_status = about != NULL && about->status != NULL;
-    *answer = json_pack("{s:s, s:s, s:O*}", "says", is_status ? step->status_done : step->done,
-                        "record", x.record, "suit", json_object_get(x.entry, "suit"));
+        loan_deadlines_find_manual_entry(&c.loan, json_member_str(x.entry, "about"));
+    const bool is_status = about != NULL && about->loan_status != NULL;
+    *answer = json_pack("{s:s, s:s, s:O*}", "says",
+                        is_status ? step->loan_status_message : step->success_message, "record",
+                        x.record, "suit", json_object_get(x.entry, "suit"));
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-static enum gz_err add_waiver(const struct litigation *l, const struct page_call *call,
-                              const struct waiver *w, json_t *list)
+static enum gz_err append_waiver_json(const struct litigation_context *l,
+                                      const struct page_call *call, const struct waiver_request *w,
+                                      json_t *list)
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
     const enum gz_err                                e =
         loan_deadlines_read(l, &call->permit, w->matter_id, date_in_beijing(call->now), &loan);
-    /* A damaged loan is reported on the Today page, and must not hide the other loans' waivers. */
+    /* Skip a missing, erased or corrupt loan, so that the other loans' waivers are still listed.
+     * The daily to-do page reports the damage. */
     if (e == GZ_MISSING || e == GZ_ERASED || e == GZ_CORRUPT) return GZ_OK;
     TRY(e);
-    const struct manual_entry *entry = loan_deadlines_entry(&loan, w->record);
+    const struct manual_entry *entry = loan_deadlines_find_manual_entry(&loan, w->evidence_number);
     if (entry == NULL) return GZ_OK;
     json_t *shown = deadline_waiver_json(
         l->db, &(struct deadline_action_context){&loan, &call->who, NULL}, entry);
     return json_append(list, shown);
 }
 
-static enum gz_err get_waivers(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_deadline_waivers(void *ctx, struct page_call *call, json_t **answer)
 {
-    const struct suits_page                     *p = ctx;
-    DEFER(litigation_release) struct litigation *l = NULL;
-    DEFER(buf_fini) struct buf                   waiting = {0};
-    DEFER(json_unref) json_t                    *list = json_array();
-    struct waiver                                w;
-    size_t                                       at = 0;
-    TRY(litigation_acquire(p->site->pool, &l, &call->why));
-    TRY(waiver_list_waiting(l->db, &waiting));
+    const struct litigation_pages_context                       *p = ctx;
+    DEFER(litigation_context_release) struct litigation_context *l = NULL;
+    DEFER(buf_fini) struct buf                                   waiting = {0};
+    DEFER(json_unref) json_t                                    *list = json_array();
+    struct waiver_request                                        w;
+    size_t                                                       at = 0;
+    TRY(litigation_context_acquire(p->site->pool, &l, &call->why));
+    TRY(waiver_request_list_pending(l->db, &waiting));
     const size_t rows_max = list_row_limit(call, WAIVERS_LISTED_MAX);
     for (; at < waiting.n && json_array_size(list) < rows_max; at += sizeof w) {
         memcpy(&w, waiting.p + at, sizeof w);
-        TRY(add_waiver(l, call, &w, list));
+        TRY(append_waiver_json(l, call, &w, list));
     }
-    return json_store_or_memory_error(
+    return json_assign_or_fail_if_null(
         answer, json_pack("{s:O, s:b}", "waivers", list, "has_more", at < waiting.n));
 }
 
 const struct page_route deadline_page_routes[] = {
     {"GET /api/suits/{id}/days", get_deadlines},
     {"GET /api/suits/{id}/days/withdrawn", get_deadlines_if_withdrawn},
-    {"POST /api/suits/{id}/days", post_deadline_event},
-    {"GET /api/waivers", get_waivers},
+    {"POST /api/suits/{id}/days", post_deadline_action},
+    {"GET /api/waivers", get_deadline_waivers},
 };
 const size_t deadline_page_routes_n = COUNT_OF(deadline_page_routes);

@@ -10,5 +10,6 @@
 
 enum { WAIVERS_LISTED_MAX = 100 };
 
-extern const struct page_route deadline_page_routes[]; /* ctx = struct suits_page * */
+/* The handlers of these routes take a struct litigation_pages_context * as ctx. */
+extern const struct page_route deadline_page_routes[];
 extern const size_t            deadline_page_routes_n;

@@ -3,21 +3,22 @@
 #pragma once
 #include "api/litigation/progress/deadline_actions.h"
 #include "app/litigation/history/loan_history.h"
-#include "app/litigation/suit/loaded_suit.h"
+#include "app/litigation/suit/lazy_loaded_suit.h"
 
 /* Encodes the loan's deadlines with their actions (API schema LoanDays). `s` is the suit whose page
  * shows them, or NULL. */
-enum gz_err deadline_view_json(const struct litigation *l, struct loaded_suit *s,
+enum gz_err deadline_view_json(const struct litigation_context *l, struct loaded_suit *s,
                                const struct deadline_action_context *o, json_t **out);
 /* Encodes a staff member's request to waive a deadline, which awaits a reviewer (API schema
  * Waiver). */
 json_t     *deadline_waiver_json(struct db *db, const struct deadline_action_context *o,
                                  const struct manual_entry *entry);
-/* deadline_entry_title returns a manual entry's title. deadline_describe_fields appends a summary
- * of its fields, such as "谁收到 本行，付款期限 2026-04-07". */
-json_t     *deadline_entry_title(const struct manual_entry *entry);
-enum gz_err deadline_describe_fields(const struct loan_history *history,
-                                     const struct manual_entry *entry, struct buf *out);
+/* manual_entry_title_json returns the title of an event that staff have entered.
+ * manual_entry_describe_fields appends a summary of its fields as "label value" pairs in
+ * Chinese. */
+json_t     *manual_entry_title_json(const struct manual_entry *entry);
+enum gz_err manual_entry_describe_fields(const struct loan_history *history,
+                                         const struct manual_entry *entry, struct buf *out);
 /* Encodes the deadlines that the bank would have if the suit were withdrawn today (API schema
  * Afterwards). */
 enum gz_err deadlines_if_withdrawn_json(const struct loan_deadlines *loan, const char *suit,

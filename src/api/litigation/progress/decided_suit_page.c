@@ -1,51 +1,51 @@
 #include "api/litigation/progress/decided_suit_page.h"
 
-#include "api/litigation/progress/judged_stages.h"
+#include "api/litigation/progress/post_judgment_stages.h"
 #include "api/litigation/progress/judgment_debt_view.h"
-#include "api/litigation/record_actions.h"
-#include "api/litigation/suits_page.h"
-#include "app/litigation/judged/enter_judgment.h"
+#include "api/litigation/record_edit_actions.h"
+#include "api/litigation/suit_list_page.h"
+#include "app/litigation/judged/enter_judgment_details.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
-#include "host/json_object_of.h"
+#include "host/json_object_builder.h"
 #include "host/json_ref.h"
 
 struct decided_suit_request {
-    struct litigation    *l;
-    struct suit           suit;
-    struct loaded_suit    loaded;
-    struct loan_deadlines loan;
-    bool                  is_judged;
-    struct judged_debt    debt;
+    struct litigation_context   *l;
+    struct suit                  suit;
+    struct loaded_suit           loaded;
+    struct loan_deadlines        loan;
+    bool                         is_judged;
+    struct judgment_debt_summary debt;
 };
 
 static void decided_suit_request_fini(struct decided_suit_request *c)
 {
-    judged_debt_fini(&c->debt);
+    judgment_debt_summary_fini(&c->debt);
     loan_deadlines_fini(&c->loan);
     loaded_suit_fini(&c->loaded);
     suit_fini(&c->suit);
-    litigation_release(&c->l);
+    litigation_context_release(&c->l);
 }
 
-static enum gz_err load_decided_suit(const struct suits_page *p, struct page_call *call,
-                                     struct decided_suit_request *out)
+static enum gz_err load_decided_suit(const struct litigation_pages_context *p,
+                                     struct page_call *call, struct decided_suit_request *out)
 {
     const struct date today = date_in_beijing(call->now);
-    TRY(litigation_acquire(p->site->pool, &out->l, &call->why));
-    out->loaded = loaded_suit_of(out->l->bank, out->l->db, &out->suit);
-    enum gz_err e = suit_get(out->l->db, call->names[0], &out->suit);
+    TRY(litigation_context_acquire(p->site->pool, &out->l, &call->why));
+    out->loaded = loaded_suit_init(out->l->bank, out->l->db, &out->suit);
+    enum gz_err e = suit_get(out->l->db, call->path_values[0], &out->suit);
     if (e == GZ_OK)
-        e = loan_deadlines_of_suit(out->l, &call->permit, out->suit.matter_id, &out->loaded, today,
-                                   &out->loan);
+        e = loan_deadlines_read_with_suit(out->l, &call->permit, out->suit.matter_id, &out->loaded,
+                                          today, &out->loan);
     if (e == GZ_MISSING) (void)buf_add_str(&call->why, "案件不存在，或属于其他支行");
     TRY(e);
-    e = judged_debt_read(out->l, &out->loaded, out->loan.history, today, &out->debt);
+    e = judgment_debt_summary_read(out->l, &out->loaded, out->loan.history, today, &out->debt);
     out->is_judged = e == GZ_OK;
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-static struct decided_suit_context suit_of_call(const struct decided_suit_request *c)
+static struct decided_suit_context decided_suit_context_of(const struct decided_suit_request *c)
 {
     return (struct decided_suit_context){c->suit.reference, c->loan.history, &c->debt,
                                          c->loan.today};
@@ -57,9 +57,10 @@ static enum gz_err get_decided_suit(void *ctx, struct page_call *call, json_t **
     DEFER(json_unref) json_t                                    *stages = json_array();
     TRY(load_decided_suit(ctx, call, &c));
     if (c.is_judged)
-        TRY(judged_stages_add(
-            &(struct judged_stage_context){suit_of_call(&c), &c.loan, &call->who, c.l->db},
-            stages));
+        TRY(post_judgment_append_stages(&(struct post_judgment_context){decided_suit_context_of(&c),
+                                                                        &c.loan, &call->who,
+                                                                        c.l->db},
+                                        stages));
     *answer = JSON_OBJECT_OF(PUT("is_judged", c.is_judged),
                              PUT_IF(c.is_judged, "debt", judgment_debt_view_json(&c.debt)),
                              PUT("stages", json_incref(stages)));
@@ -67,16 +68,17 @@ static enum gz_err get_decided_suit(void *ctx, struct page_call *call, json_t **
 }
 
 static const struct decided_suit_action {
-    const char *act, *done;
+    const char *action_name, *success_message;
     enum gz_err (*run)(struct judgment_entry_request *x);
 } judged_acts[] = {
-    {"in_full", "已登记：全部支持。", enter_judgment_in_full},
-    {"upheld", "已登记：维持原判。", enter_judgment_upheld},
+    {"in_full", "已登记：全部支持。", enter_judgment_granting_full_claim},
+    {"upheld", "已登记：维持原判。", enter_judgment_upheld_on_appeal},
     {"judgment", "判项已登记，欠款已据此计算。", enter_judgment},
-    {"settlement", "调解书已登记，欠款已据此计算。", enter_settlement},
-    {"transfer", "已登记。核心系统再报送该笔款项时，不会重复计算。", enter_received_transfer},
+    {"settlement", "调解书已登记，欠款已据此计算。", enter_court_settlement},
+    {"transfer", "已登记。核心系统再报送该笔款项时，不会重复计算。",
+     enter_received_enforcement_money},
     {"apart", "已记录，两笔均计入。", mark_repayment_not_duplicate},
-    {"lead", "已记录，将写入执行申请书。", enter_asset_lead},
+    {"lead", "已记录，将写入执行申请书。", enter_tip_on_debtor_assets},
     {"take_back", "已撤销，原记录保留。", revoke_judgment_entry},
 };
 
@@ -86,7 +88,7 @@ static enum gz_err post_decided_suit_action(void *ctx, struct page_call *call, j
     const struct decided_suit_action                            *act = judged_acts;
     TRY(load_decided_suit(ctx, call, &c));
     while (act < judged_acts + COUNT_OF(judged_acts) &&
-           !json_member_is(call->body, "act", act->act))
+           !json_member_is(call->body, "act", act->action_name))
         act++;
     if (act == judged_acts + COUNT_OF(judged_acts))
         return refuse(&call->why, GZ_MALFORMED,
@@ -97,15 +99,15 @@ static enum gz_err post_decided_suit_action(void *ctx, struct page_call *call, j
                       "本案尚无判决或调解书：已收到的，请先在“期限”中登记");
     struct judgment_entry_request x = {
         .by = {c.l->bank, c.l->db, &call->who, &call->permit, call->now},
-        .suit = suit_of_call(&c),
+        .suit = decided_suit_context_of(&c),
         .loan_id = c.loan.facts.matter_id,
-        .said = call->body,
+        .form = call->body,
         .why = &call->why};
     TRY(read_form_field_upload(call, "proof", &x.scan));
     TRY(act->run(&x));
-    c.l->recorded(c.l->ctx);
-    return json_store_or_memory_error(
-        answer, json_pack("{s:s, s:s}", "says", act->done, "record", x.record));
+    c.l->on_new_records(c.l->ctx);
+    return json_assign_or_fail_if_null(
+        answer, json_pack("{s:s, s:s}", "says", act->success_message, "record", x.record));
 }
 
 const struct page_route decided_suit_page_routes[] = {

@@ -1,6 +1,6 @@
 #include "api/litigation/progress/judgment_debt_view.h"
 
-#include "host/json_object_of.h"
+#include "host/json_object_builder.h"
 
 #define PUT_FEN(name, fen)        PUT(name, money_of_fen(fen))
 #define PUT_FEN_IF_ANY(name, fen) PUT_IF((fen) > 0, name, money_of_fen(fen))
@@ -12,11 +12,11 @@ static json_t *awarded_amounts_json(const struct operative_part *p)
         PUT("counted_until", date_of_days(p->terms.counted_until)),
         PUT_FEN("principal", p->sums.principal), PUT_FEN("interest", p->sums.interest),
         PUT_FEN("penalty", p->sums.penalty), PUT_FEN("compound", p->sums.compound),
-        PUT_IF(p->names_damages, "damages", money_of_fen(p->sums.damages)),
+        PUT_IF(p->has_damages, "damages", money_of_fen(p->sums.damages)),
         PUT_FEN("costs", p->sums.costs));
 }
 
-static json_t *liable_parties_json(const struct judged_debt *d)
+static json_t *liable_parties_json(const struct judgment_debt_summary *d)
 {
     json_t *list = json_array();
     POOL_EACH(one, d->liable) {
@@ -26,58 +26,63 @@ static json_t *liable_parties_json(const struct judged_debt *d)
             JSON_OBJECT_OF(
                 PUT("part", liability_codes[as->liability]),
                 PUT_FEN_IF_ANY(as->is_principal_limit ? "max_principal" : "max", as->limit),
-                PUT("name", one->name), PUT_IF_ANY("gone_on", json_of_date_if_any(one->gone_on)),
-                PUT("is_less", one->is_less),
-                PUT_IF(one->has_paid_some, "max_left", money_of_fen(one->limit_left)),
+                PUT("name", one->name), PUT_IF_ANY("gone_on", json_of_date_if_any(one->ceased_on)),
+                PUT("is_less", one->is_less_than_claimed),
+                PUT_IF(one->has_used_part_of_cap, "max_left", money_of_fen(one->limit_left)),
                 PUT_IF_ANY("bankrupt_on", json_of_date_if_any(one->bankrupt_on))));
     }
     return list;
 }
 
-static json_t *asset_leads_json(const struct history_suit *suit)
+static json_t *asset_leads_json(const struct suit_in_history *suit)
 {
     json_t *list = json_array();
     POOL_EACH(e, suit->entries)
-        if (judgment_entry_is_in_force(e, ENTRY_IS_LEAD))
-            json_array_append_new(list, json_pack("{s:s, s:s, s:s}", "party", e->party, "says",
-                                                  e->lead, "record", e->record));
+        if (judgment_entry_is_in_force(e, ENTRY_IS_ASSET_LEAD))
+            json_array_append_new(list, json_pack("{s:s, s:s, s:s}", "party", e->party_name, "says",
+                                                  e->asset_lead, "record", e->record));
     return list;
 }
 
 /* Returns the fields that exist only once the judgment's operative part is entered. */
-static json_t *operative_part_fields(const struct judged_debt *d)
+static json_t *operative_part_fields(const struct judgment_debt_summary *d)
 {
     const struct judgment_debt_amounts *o = &d->owed;
 
-    json_t *owed = JSON_OBJECT_OF(
-        PUT_FEN_IF_ANY("damages", o->damages), PUT_FEN("principal", o->principal),
-        PUT_FEN("interest", o->interest), PUT_FEN("delay", o->delay), PUT_FEN("costs", o->costs),
-        PUT_FEN("total", o->total), PUT_FEN("daily", o->daily));
+    json_t *owed =
+        JSON_OBJECT_OF(PUT_FEN_IF_ANY("damages", o->damages), PUT_FEN("principal", o->principal),
+                       PUT_FEN("interest", o->interest), PUT_FEN("delay", o->delay_interest),
+                       PUT_FEN("costs", o->costs), PUT_FEN("total", o->total),
+                       PUT_FEN("daily", o->daily_increase));
     return JSON_OBJECT_OF(
         PUT_IF(d->is_estimate, "is_estimate", json_true()),
-        PUT_IF(d->counted.sums.is_penalty_open, "is_penalty_open", json_true()),
-        PUT_IF_ANY("stopped_on", json_of_date_if_any(d->stopped_on)), PUT("owed", owed),
-        PUT_FEN("due", o->due), PUT_FEN_IF_ANY("overpaid", o->overpaid),
-        PUT("given", awarded_amounts_json(d->part)), PUT("liable", liable_parties_json(d)),
-        PUT("is_less", d->is_less), PUT("orders", json_incref(d->orders)));
+        PUT_IF(d->calculated.sums.lacks_late_penalty_figures, "is_penalty_open", json_true()),
+        PUT_IF_ANY("stopped_on", json_of_date_if_any(d->interest_stopped_on)), PUT("owed", owed),
+        PUT_FEN("due", o->overdue), PUT_FEN_IF_ANY("overpaid", o->overpaid),
+        PUT("given", awarded_amounts_json(d->operative_part)),
+        PUT("liable", liable_parties_json(d)), PUT("is_less", d->is_less_than_claimed),
+        PUT("orders", json_incref(d->orders)));
 }
 
-json_t *judgment_debt_view_json(const struct judged_debt *d)
+json_t *judgment_debt_view_json(const struct judgment_debt_summary *d)
 {
-    const struct loan_debt *c = &d->counted;
+    const struct loan_debt *c = &d->calculated;
 
     json_t *debt = JSON_OBJECT_OF(
-        PUT("paper", decided_by_words[d->paper]), PUT("decided_on", d->decided_on),
-        PUT("is_second", d->is_second), PUT("is_entered", (bool)(d->part != NULL)),
-        PUT("asked", filed_claim_encode(&d->asked)), PUT_FEN_IF_ANY("unaccounted", c->unaccounted),
-        PUT("came_in", received_money_list_encode(d->came_in)), PUT_FEN("recovered", d->recovered),
-        PUT_FEN_IF_ANY("remitted", d->suit->remitted), PUT("leads", asset_leads_json(d->suit)),
+        PUT("paper", decided_by_labels[d->decision_kind]), PUT("decided_on", d->decided_on),
+        PUT("is_second", d->is_decided_on_appeal),
+        PUT("is_entered", (bool)(d->operative_part != NULL)),
+        PUT("asked", filed_claim_encode(&d->claim)), PUT_FEN_IF_ANY("unaccounted", c->shortfall),
+        PUT("came_in", received_payment_list_encode(d->received)),
+        PUT_FEN("recovered", d->recovered), PUT_FEN_IF_ANY("remitted", d->suit->waived_fen),
+        PUT("leads", asset_leads_json(d->suit)),
         PUT_IF(c->is_in_force, "effective_on", c->effective_on),
         PUT_IF(c->is_in_force, "pay_by", c->pay_by),
         PUT_IF_ANY("enforce_from", json_of_date_if_any(d->enforce_from)),
         PUT("is_paid", d->is_paid), PUT_IF(d->is_paid, "paid_on", date_of_days(c->sums.paid_on)),
         PUT_IF(c->is_sold, "is_sold", json_true()));
-    if (d->part == NULL || json_object_update_new(debt, operative_part_fields(d)) == 0) return debt;
+    if (d->operative_part == NULL || json_object_update_new(debt, operative_part_fields(d)) == 0)
+        return debt;
     json_decref(debt);
     return NULL;
 }

@@ -1,8 +1,8 @@
 /* Encodes a judgment debt as the `debt` of GET /api/suits/{id}/judged
  * (data/api/pages/bank/judged.json). */
 #pragma once
-#include "app/litigation/judged/judged_debt.h"
+#include "app/litigation/judged/judgment_debt_summary.h"
 
 /* Encodes the judgment debt as a new JSON object, or returns NULL if out of memory. The parties'
  * keys are left out, because they are identity numbers. */
-json_t *judgment_debt_view_json(const struct judged_debt *d);
+json_t *judgment_debt_view_json(const struct judgment_debt_summary *d);

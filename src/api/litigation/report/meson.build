@@ -1,8 +1,8 @@
 api_sources += files(
-  'enforcement_page.c',
-  'fees_page.c',
+  'enforcement_cases_page.c',
+  'court_fees_page.c',
   'recoveries_page.c',
-  'report_json.c',
-  'report_query.c',
-  'reports_page.c',
+  'suit_report_json.c',
+  'report_url_parameters.c',
+  'suit_statistics_page.c',
 )

@@ -1,32 +1,32 @@
 #include "api/litigation/report/recoveries_page.h"
 
-#include "api/list_output.h"
-#include "api/litigation/report/report_json.h"
-#include "api/litigation/report/report_query.h"
-#include "api/litigation/suits_page.h"
+#include "api/table_export.h"
+#include "api/litigation/report/suit_report_json.h"
+#include "api/litigation/report/report_url_parameters.h"
+#include "api/litigation/suit_list_page.h"
 #include "app/audit_note.h"
-#include "app/litigation/report/recovery_report.h"
+#include "app/litigation/report/debt_recovery_report.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
-#include "host/json_object_of.h"
+#include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "store/db/db_pool.h"
 
-static const char *const axis_names[RECOVERY_AXES] = {"month", "branch", "officer", "stage"};
+static const char *const axis_names[RECOVERY_GROUPINGS_N] = {"month", "branch", "officer", "stage"};
 
 struct recovery_report_data {
-    struct report_period   period;
-    struct reported_suits  suits;
-    struct former_officers officers;
+    struct report_period        period;
+    struct suit_report_snapshot suits;
+    struct former_officers      officers;
 };
 
 static void recovery_report_data_fini(struct recovery_report_data *r)
 {
-    reported_suits_fini(&r->suits);
+    suit_report_snapshot_fini(&r->suits);
     former_officers_fini(&r->officers);
 }
 
-static bool is_any_suit(const void *ctx, const struct suit_figures *f)
+static bool accept_any_suit(const void *ctx, const struct suit_figures *f)
 {
     (void)ctx;
     (void)f;
@@ -35,19 +35,20 @@ static bool is_any_suit(const void *ctx, const struct suit_figures *f)
 
 /* Loads the data of the recovery report for the period in the query. A period that reaches into the
  * future is cut off at today. */
-static enum gz_err read_recoveries(const struct suits_page *p, struct page_call *call,
+static enum gz_err read_recoveries(const struct litigation_pages_context *p, struct page_call *call,
                                    struct recovery_report_data *out)
 {
     const struct date today = date_in_beijing(call->now);
-    TRY(suits_page_require_set_up(p, call));
-    TRY(report_query_period(call, FROM_NEW_YEAR, &out->period));
+    TRY(litigation_pages_require_set_up(p, call));
+    TRY(report_query_parse_period(call, FROM_NEW_YEAR, &out->period));
     if (days_since_1970_or_zero(out->period.from) > days_since_1970_or_zero(today))
         return refuse(&call->why, GZ_MALFORMED, "起始日期晚于今日：请重新选择统计期间");
     if (days_since_1970_or_zero(out->period.to) > days_since_1970_or_zero(today))
         out->period.to = today;
-    TRY(reported_suits_read(&(struct report_source){p->board, p->days, &call->permit, today,
-                                                    is_any_suit, .with_money = true},
-                            &out->suits));
+    TRY(suit_report_snapshot_read(&(struct suit_report_query){p->board, p->days, &call->permit,
+                                                              today, accept_any_suit,
+                                                              .with_payments = true},
+                                  &out->suits));
     DB_SESSION(db, p->bank->pool);
     return former_officers_read(db, &out->officers);
 }
@@ -65,7 +66,7 @@ static json_t *recovery_figures_json(const struct recovery_figures *f)
     return json_incref(all);
 }
 
-static json_t *recovery_lines_json(struct recovery_report_lines lines)
+static json_t *recovery_report_rows_json(struct recovery_report_lines lines)
 {
     DEFER(json_unref) json_t *list = json_array();
     POOL_EACH(line, lines) {
@@ -78,42 +79,45 @@ static json_t *recovery_lines_json(struct recovery_report_lines lines)
 
 static enum gz_err get_recoveries(void *ctx, struct page_call *call, json_t **answer)
 {
-    const struct suits_page                                     *p = ctx;
+    const struct litigation_pages_context                       *p = ctx;
     DEFER(recovery_report_data_fini) struct recovery_report_data r = {0};
     struct recovery_report                                       report;
     TRY(read_recoveries(p, call, &r));
-    TRY(recovery_report_of((struct recovery_report_input){&r.suits, &r.officers}, r.period,
-                           &report));
+    TRY(recovery_report_build((struct recovery_report_input){&r.suits, &r.officers}, r.period,
+                              &report));
     DEFER(json_unref)
     json_t *json = JSON_OBJECT_OF(PUT("from", r.period.from), PUT("to", r.period.to),
-                                  PUT("left", suit_list_cache_backlog(p->board)),
+                                  PUT("left", suit_list_cache_unscreened_count(p->board)),
                                   PUT("total", recovery_figures_json(&report.total)),
                                   PUT("month_so_far", recovery_figures_json(&report.month_so_far)),
                                   PUT("year_so_far", recovery_figures_json(&report.year_so_far)));
-    for (enum recovery_report_grouping axis = 0; axis < RECOVERY_AXES; axis++)
-        TRY(json_put(json, axis_names[axis], recovery_lines_json(report.lines[axis])));
+    for (enum recovery_report_grouping axis = 0; axis < RECOVERY_GROUPINGS_N; axis++)
+        TRY(json_put(json, axis_names[axis], recovery_report_rows_json(report.lines[axis])));
     *answer = json_incref(json);
     return GZ_OK;
 }
 
-/* --- the events behind a sum ------------------------------------------------------------------ */
+/* --- listing the events that make up one sum of the report ------------------------------------ */
 
-static enum gz_err read_sum(struct page_call *call, struct recovery_sum_selector *sum)
+static enum gz_err parse_recovery_sum_selector(struct page_call            *call,
+                                               struct recovery_report_cell *sum)
 {
-    const char *by = report_query_value(call, "by"), *name = report_query_value(call, "figure");
-    *sum = (struct recovery_sum_selector){.key = report_query_value(call, "key")};
-    while (sum->axis < RECOVERY_AXES && strcmp(axis_names[sum->axis], by) != 0) sum->axis++;
+    const char *by = report_query_parameter(call, "by"),
+               *name = report_query_parameter(call, "figure");
+    *sum = (struct recovery_report_cell){.group_key = report_query_parameter(call, "key")};
+    while (sum->grouping < RECOVERY_GROUPINGS_N && strcmp(axis_names[sum->grouping], by) != 0)
+        sum->grouping++;
     while (sum->figure < RECOVERY_FIGURES_N && name[0] != 0 &&
            strcmp(recovery_figure_definitions[sum->figure].name, name) != 0)
         sum->figure++;
     if (sum->figure == RECOVERY_FIGURES_N ||
         recovery_figure_definitions[sum->figure].span == SPAN_UNTIL ||
-        (sum->axis == RECOVERY_AXES && by[0] != 0))
+        (sum->grouping == RECOVERY_GROUPINGS_N && by[0] != 0))
         return refuse(&call->why, GZ_MALFORMED, "报表无此分组或指标：请返回报表，重新点击数字");
     return GZ_OK;
 }
 
-static json_t *receipt_json(const struct suit_receipt *r)
+static json_t *recovered_payment_json(const struct suit_recovered_payment *r)
 {
     return JSON_OBJECT_OF(PUT("way", r->way), PUT("payer", r->payer), PUT("number", r->number),
                           PUT("record", r->record), PUT("is_judged", r->is_judged));
@@ -124,28 +128,29 @@ static json_t *recovery_event_json(const struct recovery_event *e)
     const struct suit_figures *suit = &e->suit->figures;
     struct recovery_figures    own = recovery_event_figures(e);
     own.values[RECOVERY_RATE_CASH] = own.values[RECOVERY_RATE_BASE] = 0;
-    return JSON_OBJECT_OF(PUT("suit", reported_suit_json(e->suit)), PUT("officer", e->officer.name),
-                          PUT_IF(e->on.year != 0, "on", e->on),
-                          PUT("progress", suit_stage_json(suit->stage, suit->detail)),
-                          PUT("figures", recovery_figures_json(&own)),
-                          PUT_IF(e->receipt != NULL, "receipt", receipt_json(e->receipt)));
+    return JSON_OBJECT_OF(
+        PUT("suit", suit_report_row_json(e->suit)), PUT("officer", e->officer.name),
+        PUT_IF(e->on.year != 0, "on", e->on),
+        PUT("progress", suit_stage_json(suit->stage, suit->detail)),
+        PUT("figures", recovery_figures_json(&own)),
+        PUT_IF(e->receipt != NULL, "receipt", recovered_payment_json(e->receipt)));
 }
 
 static enum gz_err get_recovery_events(void *ctx, struct page_call *call, json_t **answer)
 {
     DEFER(recovery_report_data_fini) struct recovery_report_data r = {0};
     DEFER(json_unref) json_t                                    *rows = json_array();
-    const size_t                 rows_max = list_row_limit(call, REPORT_ROWS_SHOWN);
-    struct recovery_sum_selector sum;
-    struct recovery_event_list   list;
-    TRY(read_sum(call, &sum));
+    const size_t                rows_max = list_row_limit(call, REPORT_ROWS_SHOWN);
+    struct recovery_report_cell sum;
+    struct recovery_event_list  list;
+    TRY(parse_recovery_sum_selector(call, &sum));
     TRY(read_recoveries(ctx, call, &r));
     sum.period = r.period;
-    TRY(recovery_list_events_of_sum((struct recovery_report_input){&r.suits, &r.officers}, sum,
-                                    &list));
+    TRY(recovery_list_events_in_cell((struct recovery_report_input){&r.suits, &r.officers}, sum,
+                                     &list));
     for (size_t i = 0; i < list.n && i < rows_max; i++)
         TRY(json_append(rows, recovery_event_json(&list.all[i])));
-    audit_note_result_count(json_array_size(rows));
+    audit_note_set_listed_count(json_array_size(rows));
     *answer = JSON_OBJECT_OF(PUT("rows", json_incref(rows)), PUT("count", list.n),
                              PUT("total", recovery_figures_json(&list.total)));
     return *answer == NULL ? GZ_MEMORY : GZ_OK;

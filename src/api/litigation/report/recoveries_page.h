@@ -3,5 +3,6 @@
 #pragma once
 #include "api/page_site.h"
 
-extern const struct page_route recoveries_page_routes[]; /* ctx = struct suits_page * */
+/* The handlers of these routes take a struct litigation_pages_context * as ctx. */
+extern const struct page_route recoveries_page_routes[];
 extern const size_t            recoveries_page_routes_n;

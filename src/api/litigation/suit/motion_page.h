@@ -1,10 +1,11 @@
 /* The API of the bank's pages for motions (data/api/pages/bank/motions.json). */
 #pragma once
-#include "api/litigation/suits_page.h"
+#include "api/litigation/suit_list_page.h"
 
-/* The most rows in the list of pending motions of all suits. It is low because each row has to read
- * its loan. */
+/* The maximum number of rows in the list of all suits' pending motions. It is low because a loan
+ * must be loaded for each row. */
 enum { MOTIONS_LISTED_MAX = 50 };
 
-extern const struct page_route motion_routes[]; /* ctx = struct suits_page * */
+/* The handlers of these routes take a struct litigation_pages_context * as ctx. */
+extern const struct page_route motion_routes[];
 extern const size_t            motion_routes_n;

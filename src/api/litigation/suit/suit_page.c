@@ -2,48 +2,47 @@
 
 #include <string.h>
 
-#include "api/list_output.h"
-#include "api/litigation/case_json.h"
-#include "api/litigation/suit/correction_page.h"
-#include "api/litigation/suit/suit_archive.h"
-#include "api/litigation/suit/suit_panel.h"
+#include "api/table_export.h"
+#include "api/litigation/suit_command_json.h"
+#include "api/litigation/suit/suit_facts_correction_page.h"
+#include "api/litigation/suit/suit_zip_export.h"
+#include "api/litigation/suit/next_steps_panel.h"
 #include "api/litigation/suit/suit_view.h"
-#include "api/command_request.h"
+#include "api/socket_command_helpers.h"
 #include "app/error_advice.h"
-#include "app/litigation/lists/suit_overview.h"
+#include "app/litigation/lists/loan_and_suit_overviews.h"
 #include "app/litigation/filing/file_suit.h"
-#include "app/litigation/filing/review_suit.h"
-#include "app/litigation/suit/suit_evidence.h"
+#include "app/litigation/filing/review_suit_draft.h"
+#include "app/litigation/suit/suit_evidence_list.h"
 #include "app/loan/verify_evidence.h"
 #include "base/content_type.h"
 #include "base/refusal.h"
 #include "base/text.h"
-#include "document/complaint_docx.h"
+#include "document/civil_complaint_docx.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 
-/* The context of one request: a database session with fonts, and the suit that the path names. */
+/* The context of one request on a suit's page: the litigation resources (database session and
+ * fonts), and the suit that the URL names. */
 struct suit_page_request {
-    struct case_site  *site;
-    struct litigation *l;
-    struct page_call  *page;
-    struct suit_view   view;
+    struct case_site          *site;
+    struct litigation_context *l;
+    struct page_call          *page;
+    struct suit_view           view;
 };
 
-/* --- reading ---------------------------------------------------------------------------------- */
-
-static enum gz_err show_suit(struct suit_page_request *c, json_t **answer)
+static enum gz_err build_suit_page_json(struct suit_page_request *c, json_t **answer)
 {
     TRY(suit_view_json(c->l, &c->page->who, &c->view, answer));
-    return suit_panel_add_to_page(c->l, c->page, &c->view, *answer);
+    return next_steps_panel_add_to_page(c->l, c->page, &c->view, *answer);
 }
 
-static enum gz_err show_correctable_facts(struct suit_page_request *c, json_t **answer)
+static enum gz_err build_correctable_facts_json(struct suit_page_request *c, json_t **answer)
 {
-    return correction_page_json(c->l, c->page, &c->view, answer);
+    return suit_correctable_facts_json(c->l, c->page, &c->view, answer);
 }
 
-static enum gz_err show_suit_documents(struct suit_page_request *c, json_t **answer)
+static enum gz_err send_suit_documents_json(struct suit_page_request *c, json_t **answer)
 {
     struct http_reply *reply = c->page->reply;
     (void)answer;
@@ -57,11 +56,11 @@ static enum gz_err send_suit_document_file(struct suit_page_request *c, json_t *
 {
     struct http_reply *reply = c->page->reply;
     const enum gz_err  e =
-        suit_view_render_document(c->l, &c->view, c->page->names[1], &reply->body);
+        suit_view_render_document(c->l, &c->view, c->page->path_values[1], &reply->body);
     (void)answer;
     if (e == GZ_MISSING) (void)buf_add_str(&c->page->why, "本案无此文书");
     TRY(e);
-    reply->content_type = bytes_eq(c->page->names[1], BYTES_LIT(COMPLAINT_DOCX))
+    reply->content_type = bytes_eq(c->page->path_values[1], BYTES_LIT(COMPLAINT_DOCX))
                               ? DOCX_MEDIA_TYPE
                               : "application/pdf";
     reply->status = 200;
@@ -73,7 +72,7 @@ static enum gz_err send_suit_zip(struct suit_page_request *c, json_t **answer)
     struct http_reply         *reply = c->page->reply;
     DEFER(buf_fini) struct buf stamp = {0};
     (void)answer;
-    TRY(export_stamp_add(c->page, &stamp));
+    TRY(export_append_attribution_text(c->page, &stamp));
     const enum gz_err e =
         suit_archive_write(c->l, c->site->court, &c->view, buf_bytes(&stamp), &reply->body);
     if (e == GZ_LIMIT) TRY(buf_add_str(&c->page->why, "本案材料超过 256 MiB：请逐份下载"));
@@ -86,14 +85,15 @@ static enum gz_err send_suit_zip(struct suit_page_request *c, json_t **answer)
 static enum gz_err send_evidence_original(struct suit_page_request *c, json_t **answer)
 {
     struct http_reply *reply = c->page->reply;
-    enum gz_err        e = suit_view_has_record(&c->view, c->page->names[1]) ? GZ_OK : GZ_MISSING;
-    const char        *which = http_query(c->page->request, "file");
-    uint64_t           n = 1;
+    enum gz_err e = suit_view_has_record(&c->view, c->page->path_values[1]) ? GZ_OK : GZ_MISSING;
+    const char *which = http_query(c->page->request, "file");
+    uint64_t    n = 1;
     (void)answer;
     if (which != NULL && text_to_u64(bytes_str(which), CATALOG_FIELDS_MAX, &n) != GZ_OK)
         e = GZ_MISSING;
     if (e == GZ_OK)
-        e = evidence_file(c->l->bank, c->l->db, c->page->names[1], (unsigned)n, &reply->body);
+        e = evidence_read_file(c->l->bank, c->l->db, c->page->path_values[1], (unsigned)n,
+                               &reply->body);
     if (e == GZ_MISSING) (void)buf_add_str(&c->page->why, "该笔贷款无此原件");
     TRY(e);
     /* The browser displays the known types. Any other file is sent as a download. */
@@ -106,32 +106,30 @@ static enum gz_err send_evidence_original(struct suit_page_request *c, json_t **
     return GZ_OK;
 }
 
-/* Verifies the current certificate and original of each item of evidence. */
+/* Verifies the current certificate and the original file of each item of the suit's evidence. */
 static enum gz_err verify_suit_evidence(struct suit_page_request *c, json_t **answer)
 {
-    DEFER(json_unref) json_t *evidence = suit_evidence_all(c->view.suit);
+    DEFER(json_unref) json_t *evidence = suit_evidence_list_items(c->view.suit);
     json_t                   *list = json_array();
     *answer = json_pack("{s:o}", "evidence", list);
     JSON_EACH(item, evidence) {
         struct verified_evidence v = {0};
         const char              *id = json_string_value(json_object_get(item, "id"));
         if (id == NULL) continue;
-        const struct evidence_file file = suit_evidence_file(item);
+        const struct evidence_file file = suit_evidence_item_file(item);
         const enum gz_err          e = evidence_verify(c->l->bank, c->l->db, file, &v);
         if (e != GZ_OK && e != GZ_MISSING) return e;
-        const char *check = e == GZ_OK ? v.check : "无原件";
-        json_array_append_new(list, json_pack("{s:s, s:i, s:s, s:b}", "id", id, "file", (int)file.n,
-                                              "check", check, "is_intact",
+        const char *check = e == GZ_OK ? v.result_text : "无原件";
+        json_array_append_new(list, json_pack("{s:s, s:i, s:s, s:b}", "id", id, "file",
+                                              (int)file.file_number, "check", check, "is_intact",
                                               strcmp(check, EVIDENCE_INTACT) == 0));
     }
     return GZ_OK;
 }
 
-/* --- actions ---------------------------------------------------------------------------------- */
-
-static enum gz_err take_event(struct suit_page_request *c, json_t **answer)
+static enum gz_err apply_fact_correction(struct suit_page_request *c, json_t **answer)
 {
-    return correction_page_apply(c->l, c->page, &c->view, answer);
+    return suit_facts_apply_correction(c->l, c->page, &c->view, answer);
 }
 
 /* Drafts the suit for the requested loan. The response is the result for that one loan:
@@ -145,38 +143,39 @@ static enum gz_err draft_suit(struct suit_page_request *c, json_t **answer)
                                 json_object_get(c->page->body, "decisions"));
     struct overview_rebuild_result r = {0};
     if (request == NULL) return GZ_MEMORY;
-    TRY(suit_panel_check_draft(c->l, c->page, &c->view));
-    TRY(case_draft_json(c->l, &c->page->who, request, &drafts, &c->page->why));
+    TRY(suit_check_redraft_allowed(c->l, c->page, &c->view));
+    TRY(suit_draft_command_json(c->l, &c->page->who, request, &drafts, &c->page->why));
     *answer = json_incref(json_array_get(json_object_get(drafts, "drafts"), 0));
     return overviews_rebuild_stale_suits(c->l, 1, &r);
 }
 
-static enum gz_err answer_open_item(struct suit_page_request *c, json_t **answer)
+static enum gz_err answer_draft_problem(struct suit_page_request *c, json_t **answer)
 {
     (void)answer;
-    return suit_panel_answer(c->l, c->page, &c->view);
+    return draft_problem_store_answer(c->l, c->page, &c->view);
 }
 
 static enum gz_err review_suit(struct suit_page_request *c, json_t **answer)
 {
     static const struct {
-        const char      *name;
-        enum suit_action act;
+        const char            *name;
+        enum suit_draft_action act;
     } acts[] = {{"approve", SUIT_APPROVE}, {"return", SUIT_RETURN}, {"drop", SUIT_DROP}};
     const json_t *body = c->page->body;
     const char   *act = json_string_value(json_object_get(body, "act"));
     (void)answer;
     for (size_t i = 0; act != NULL && i < COUNT_OF(acts); i++) {
-        const struct suit_review r = {.act = acts[i].act,
-                                      .reference = bytes_str(c->view.s.reference),
-                                      .version = (uint64_t)json_member_int(body, "version"),
-                                      .is_confirmed = json_member_flag(body, "confirm"),
-                                      .reason = request_string_field(body, "reason")};
+        const struct suit_review_request r = {
+            .action = acts[i].act,
+            .reference = bytes_str(c->view.row.reference),
+            .version = (uint64_t)json_member_int(body, "version"),
+            .are_warnings_confirmed = json_member_flag(body, "confirm"),
+            .reason = command_request_string_field(body, "reason")};
         if (strcmp(act, acts[i].name) != 0) continue;
         /* The request must name the draft's version, so that a reviewer decides only on the draft
          * that was shown. */
         if (r.version != 0)
-            return suit_review(c->l, &c->page->who, &r, c->page->now, &c->page->why);
+            return suit_apply_review(c->l, &c->page->who, &r, c->page->now, &c->page->why);
     }
     return refuse(&c->page->why, GZ_MALFORMED,
                   "请写明 act（approve、return、drop）和看过的版本 version");
@@ -185,13 +184,13 @@ static enum gz_err review_suit(struct suit_page_request *c, json_t **answer)
 static enum gz_err require_court_connection(struct suit_page_request *c)
 {
     if (c->site->court != NULL) return GZ_OK;
-    return refuse(&c->page->why, GZ_MISSING, advice_text_for_web(ADVICE_NO_COURT));
+    return refuse(&c->page->why, GZ_MISSING, advice_text_for_web(ADVICE_NO_COURT_API));
 }
 
 static enum gz_err precheck_suit_at_court(struct suit_page_request *c, json_t **answer)
 {
     TRY(require_court_connection(c));
-    return suit_precheck_at_court(c->l, c->site->court, bytes_str(c->view.s.reference), answer,
+    return suit_precheck_at_court(c->l, c->site->court, bytes_str(c->view.row.reference), answer,
                                   &c->page->why);
 }
 
@@ -199,109 +198,111 @@ static enum gz_err file_suit(struct suit_page_request *c, json_t **answer)
 {
     (void)answer;
     TRY(require_court_connection(c));
-    TRY(suit_submit_to_court(c->l, &c->page->who, bytes_str(c->view.s.reference), (struct bytes){0},
-                             &c->page->why));
+    TRY(suit_submit_to_court(c->l, &c->page->who, bytes_str(c->view.row.reference),
+                             (struct bytes){0}, &c->page->why));
     c->site->filed(c->site->ctx);
     return GZ_OK;
 }
 
-/* --- dispatch --------------------------------------------------------------------------------- */
-
 static void suit_page_request_fini(struct suit_page_request *c)
 {
     suit_view_fini(&c->view);
-    litigation_release(&c->l);
+    litigation_context_release(&c->l);
 }
 
 typedef enum gz_err (*suit_operation)(struct suit_page_request *c, json_t **answer);
-enum suit_requirement { LOAN_WILL_DO, SUIT_IS_NEEDED };
+enum suit_requirement { SUIT_IS_OPTIONAL, SUIT_IS_REQUIRED };
 
-static enum gz_err open_suit_and_run(void *ctx, struct page_call *call, suit_operation run,
-                                     enum suit_requirement wanted, json_t **answer)
+static enum gz_err load_suit_and_run_operation(void *ctx, struct page_call *call,
+                                               suit_operation        run,
+                                               enum suit_requirement requirement, json_t **answer)
 {
     DEFER(suit_page_request_fini) struct suit_page_request c = {.site = ctx, .page = call};
-    TRY(litigation_acquire(c.site->pool, &c.l, &call->why));
-    TRY(suit_view_open(c.l, &call->permit, call->names[0], call->now, &c.view, &call->why));
-    if (wanted == LOAN_WILL_DO || c.view.s.id != 0) return run(&c, answer);
+    TRY(litigation_context_acquire(c.site->pool, &c.l, &call->why));
+    TRY(suit_view_open(c.l, &call->permit, call->path_values[0], call->now, &c.view, &call->why));
+    if (requirement == SUIT_IS_OPTIONAL || c.view.row.id != 0) return run(&c, answer);
     return refuse(&call->why, GZ_MISSING, "地址不存在，或该笔贷款尚未起草诉讼");
 }
 
 static enum gz_err get_suit(void *ctx, struct page_call *call, json_t **answer)
 {
-    return open_suit_and_run(ctx, call, show_suit, LOAN_WILL_DO, answer);
+    return load_suit_and_run_operation(ctx, call, build_suit_page_json, SUIT_IS_OPTIONAL, answer);
 }
 
 static enum gz_err get_correctable_facts(void *ctx, struct page_call *call, json_t **answer)
 {
-    return open_suit_and_run(ctx, call, show_correctable_facts, LOAN_WILL_DO, answer);
+    return load_suit_and_run_operation(ctx, call, build_correctable_facts_json, SUIT_IS_OPTIONAL,
+                                       answer);
 }
 
 static enum gz_err post_fact_correction(void *ctx, struct page_call *call, json_t **answer)
 {
-    return open_suit_and_run(ctx, call, take_event, LOAN_WILL_DO, answer);
+    return load_suit_and_run_operation(ctx, call, apply_fact_correction, SUIT_IS_OPTIONAL, answer);
 }
 
 static enum gz_err get_suit_documents(void *ctx, struct page_call *call, json_t **answer)
 {
-    return open_suit_and_run(ctx, call, show_suit_documents, LOAN_WILL_DO, answer);
+    return load_suit_and_run_operation(ctx, call, send_suit_documents_json, SUIT_IS_OPTIONAL,
+                                       answer);
 }
 
 static enum gz_err get_suit_document_file(void *ctx, struct page_call *call, json_t **answer)
 {
-    return open_suit_and_run(ctx, call, send_suit_document_file, LOAN_WILL_DO, answer);
+    return load_suit_and_run_operation(ctx, call, send_suit_document_file, SUIT_IS_OPTIONAL,
+                                       answer);
 }
 
-static enum gz_err get_original(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_evidence_original(void *ctx, struct page_call *call, json_t **answer)
 {
-    return open_suit_and_run(ctx, call, send_evidence_original, LOAN_WILL_DO, answer);
+    return load_suit_and_run_operation(ctx, call, send_evidence_original, SUIT_IS_OPTIONAL, answer);
 }
 
 static enum gz_err post_suit_zip_export(void *ctx, struct page_call *call, json_t **answer)
 {
-    return open_suit_and_run(ctx, call, send_suit_zip, SUIT_IS_NEEDED, answer);
+    return load_suit_and_run_operation(ctx, call, send_suit_zip, SUIT_IS_REQUIRED, answer);
 }
 
 static enum gz_err post_verify_evidence(void *ctx, struct page_call *call, json_t **answer)
 {
-    return open_suit_and_run(ctx, call, verify_suit_evidence, SUIT_IS_NEEDED, answer);
+    return load_suit_and_run_operation(ctx, call, verify_suit_evidence, SUIT_IS_REQUIRED, answer);
 }
 
 static enum gz_err post_draft_suit(void *ctx, struct page_call *call, json_t **answer)
 {
-    return open_suit_and_run(ctx, call, draft_suit, LOAN_WILL_DO, answer);
+    return load_suit_and_run_operation(ctx, call, draft_suit, SUIT_IS_OPTIONAL, answer);
 }
 
-static enum gz_err post_open_item_answer(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_draft_problem_answer(void *ctx, struct page_call *call, json_t **answer)
 {
-    return open_suit_and_run(ctx, call, answer_open_item, LOAN_WILL_DO, answer);
+    return load_suit_and_run_operation(ctx, call, answer_draft_problem, SUIT_IS_OPTIONAL, answer);
 }
 
 static enum gz_err post_review_decision(void *ctx, struct page_call *call, json_t **answer)
 {
-    return open_suit_and_run(ctx, call, review_suit, SUIT_IS_NEEDED, answer);
+    return load_suit_and_run_operation(ctx, call, review_suit, SUIT_IS_REQUIRED, answer);
 }
 
 static enum gz_err post_precheck_at_court(void *ctx, struct page_call *call, json_t **answer)
 {
-    return open_suit_and_run(ctx, call, precheck_suit_at_court, SUIT_IS_NEEDED, answer);
+    return load_suit_and_run_operation(ctx, call, precheck_suit_at_court, SUIT_IS_REQUIRED, answer);
 }
 
 static enum gz_err post_file_suit(void *ctx, struct page_call *call, json_t **answer)
 {
-    return open_suit_and_run(ctx, call, file_suit, SUIT_IS_NEEDED, answer);
+    return load_suit_and_run_operation(ctx, call, file_suit, SUIT_IS_REQUIRED, answer);
 }
 
 const struct page_route suit_page_routes[] = {
     {"GET /api/suits/{id}", get_suit},
     {"GET /api/suits/{id}/papers", get_suit_documents},
     {"GET /api/suits/{id}/papers/{name}", get_suit_document_file},
-    {"GET /api/suits/{id}/evidence/{record}", get_original},
+    {"GET /api/suits/{id}/evidence/{record}", get_evidence_original},
     {"GET /api/suits/{id}/facts", get_correctable_facts},
     {"POST /api/suits/{id}/events", post_fact_correction},
     {"POST /api/suits/{id}/archive", post_suit_zip_export},
     {"POST /api/suits/{id}/verify", post_verify_evidence},
     {"POST /api/suits/{id}/draft", post_draft_suit},
-    {"POST /api/suits/{id}/answers", post_open_item_answer},
+    {"POST /api/suits/{id}/answers", post_draft_problem_answer},
     {"POST /api/suits/{id}/review", post_review_decision},
     {"POST /api/suits/{id}/check", post_precheck_at_court},
     {"POST /api/suits/{id}/file", post_file_suit},

@@ -1,36 +1,37 @@
 /* The data of a suit's page: the suit's content, its problems and the records behind it. A loan
  * without a suit is shown as the suit that could be drafted. */
 #pragma once
-#include "api/litigation/case_json.h"
-#include "app/litigation/lists/suit_status.h"
-#include "app/litigation/filing/loan_change_task.h"
-#include "app/litigation/litigation.h"
-#include "app/loan/loan_facts.h"
+#include "api/litigation/suit_command_json.h"
+#include "app/litigation/lists/suit_court_status.h"
+#include "app/litigation/filing/changed_loan_staff_task.h"
+#include "app/litigation/litigation_context.h"
+#include "app/loan/loan_facts_from_records.h"
 #include "base/time.h"
-#include "store/people/account.h"
+#include "store/people/user_account.h"
 
 enum { SUIT_REFUSAL_SIZE = 256 };
 struct suit_permission {
-    bool is_given;
-    char why_not[SUIT_REFUSAL_SIZE]; /* Why the action is refused; "" if it is allowed. */
+    bool is_granted;
+    char refusal[SUIT_REFUSAL_SIZE]; /* Why the action is refused; "" if it is allowed. */
 };
 
 /* Everything that a suit's page shows. The struct points into itself, so it must not be copied. */
 struct suit_view {
-    struct suit          s; /* The suit; its id is 0 if the loan has none. */
+    struct suit          row; /* The suit; its id is 0 if the loan has none. */
     struct loaded_suit   loaded;
-    struct suit_status   at;
+    struct suit_status   status;
     struct loan_facts    facts;
     struct date          today;
-    /* The suit's content as JSON, followed by the problems found in it. For a loan without a suit,
-     * both describe what could be drafted today, and `suit` is JSON null if nothing could. */
+    /* The suit's content as JSON. For a loan without a suit, this is a preview of the suit that
+     * could be drafted today, or JSON null if none could. `problems` lists the faults of this
+     * content. */
     json_t              *suit;
-    struct suit_problems check;
+    struct suit_problems problems;
 
-    /* suit_view_json sets the remaining members for the current user. */
-    /* The to-do task of informing the court of a change. task.from is 0 if there is no such
-     * task. */
-    struct loan_change_task task;
+    /* The remaining members depend on the current user, and are set by suit_view_json. */
+    /* The to-do task of informing the court that the loan has changed. task.from_seq is 0 if there
+     * is no such task. */
+    struct changed_loan_task task;
     struct {
         struct suit_permission approve, give_back, drop, draft, file;
     } may;
@@ -40,21 +41,21 @@ void suit_view_fini(struct suit_view *v); /* Wipes and frees the view. Use with 
 /* Loads the view. `id` is a suit's reference or a loan's handle. GZ_MISSING: it does not exist or
  * is outside the permit's scope. The caller zeroes *out first, and calls suit_view_fini even after
  * an error. */
-enum gz_err suit_view_open(const struct litigation *l, const struct permission_request *permit,
-                           struct bytes id, struct time now, struct suit_view *out,
-                           struct buf *why);
+enum gz_err suit_view_open(const struct litigation_context *l,
+                           const struct permission_request *permit, struct bytes id,
+                           struct time now, struct suit_view *out, struct buf *why);
 /* Returns whether the record with this ID belongs to the view's loan. */
 bool        suit_view_has_record(const struct suit_view *v, struct bytes id);
 
 /* Returns the whole page as a new SuitPage object (data/api/pages/bank/suit.json). */
-enum gz_err suit_view_json(const struct litigation *l, const struct account *who,
+enum gz_err suit_view_json(const struct litigation_context *l, const struct account *who,
                            struct suit_view *v, json_t **out);
 /* Appends the suit's documents to *out as {"papers":[{"name","paper"}],"sources":{…}}. The list is
  * empty if the suit is too incomplete. */
-enum gz_err suit_view_write_documents(const struct litigation *l, struct suit_view *v,
+enum gz_err suit_view_write_documents(const struct litigation_context *l, struct suit_view *v,
                                       struct buf *out);
 #define COMPLAINT_DOCX "complaint.docx"
 /* Appends the PDF with this name, or the Word file for COMPLAINT_DOCX. GZ_MISSING: there is no such
  * document. */
-enum gz_err suit_view_render_document(const struct litigation *l, struct suit_view *v,
+enum gz_err suit_view_render_document(const struct litigation_context *l, struct suit_view *v,
                                       struct bytes name, struct buf *out);

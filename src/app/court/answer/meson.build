@@ -1,8 +1,8 @@
 app_sources += files(
-  'defence.c',
+  'statement_of_defence.c',
   'defence_pdf.c',
-  'defence_questions.c',
-  'defence_replies.c',
-  'filed_complaint.c',
-  'filed_suit.c',
+  'defence_questionnaire.c',
+  'questionnaire_to_defence.c',
+  'filed_complaint_rendering.c',
+  'filed_suit_defendant_view.c',
 )

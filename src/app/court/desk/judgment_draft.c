@@ -1,13 +1,13 @@
 #include "app/court/desk/judgment_draft.h"
 
-#include "app/court/desk/claimed_liability.h"
-#include "app/court/desk/judgment_pleadings.h"
+#include "app/court/desk/defendant_liability.h"
+#include "app/court/desk/judgment_draft_pleadings.h"
 #include "base/refusal.h"
 #include "litigation/court_fee.h"
 #include "litigation/json_value_parsers.h"
 #include "litigation/statutory_rates.h"
 
-/* --- the facts -------------------------------------------------------------------------------- */
+/* --- the structs whose values fill the draft judgment's template ------------------------------ */
 
 struct drafted_reason {
     struct bytes topic, what, text, result;
@@ -20,7 +20,8 @@ struct drafted_defendant {
     bool         is_heir, is_guarantor, is_general;
     struct money limit;
     bool         is_principal_limit, has_unread_limit;
-    /* The guarantee's terms; the members from here on apply only to a guarantor. */
+    /* The terms of the guarantee. This member and the following ones are set only for a
+     * guarantor. */
     struct bytes terms;
     struct date  signed_on, demanded_on, period_until;
     bool         is_missed;
@@ -30,27 +31,28 @@ struct drafted_collateral {
     struct date  signed_on;
     struct money limit;
     struct bytes surety; /* the defendant who provided the collateral without being a debtor */
-    /* The limit for all of this provider's collateral together, if he has several items and is
-     * liable only with them. */
+    /* If a defendant has provided several items of collateral and is liable only with them: the
+     * limit of his liability for all of them together. */
     struct money surety_limit;
     bool         is_debtors;
 };
 struct drafted_sums {
-    struct money      principal, interest, penalty, compound, costs, total, not_due, excess;
-    struct date       until, next;
-    uint64_t          day_base;
+    struct money             principal, interest, penalty, compound, costs, total, not_due, excess;
+    struct date              until, next;
+    uint64_t                 day_base;
     /* Lists of struct draft_list_item: amounts that bear further interest, with their rates. */
-    struct suit_array on_principal, on_interest;
-    bool              is_over_limit, is_reduced;
+    struct suit_struct_array on_principal, on_interest;
+    bool                     is_over_limit, is_reduced;
 };
 struct drafted_findings {
-    /* The result code of the finding on each topic. */
-    struct bytes      term, rate, repayment, costs, security;
-    /* Lists of struct draft_list_item: repayments by how they are treated. */
-    struct suit_array repayments, later, declined;
-    struct bytes      annual_rate, penalty_rate;
-    bool              refuses_compound, is_moved, is_rejected;
-    struct date       accelerated_on;
+    /* The result code of the judge's finding on each subject: the loan's term, the interest rate,
+     * repayments, costs and security. */
+    struct bytes             term, rate, repayment, costs, security;
+    /* Lists of struct draft_list_item: the repayments, grouped by how the judgment treats them. */
+    struct suit_struct_array repayments, later, declined;
+    struct bytes             annual_rate, penalty_rate;
+    bool                     refuses_compound, is_moved, is_rejected;
+    struct date              accelerated_on;
 };
 struct drafted_fee {
     struct money full, total, plaintiffs, defendants;
@@ -61,9 +63,9 @@ struct judgment_facts {
     const struct drafted_findings   *found;
     const struct drafted_sums       *owed;
     const struct drafted_fee        *fee;
-    struct suit_array                reasons, defendants, things;
+    struct suit_struct_array         reasons, defendants, things;
     /* List of struct draft_list_item: parties with their appeal periods. */
-    struct suit_array                appeals;
+    struct suit_struct_array         appeals;
     uint64_t                         days;
     bool                             is_less, is_anybody_liable;
 };
@@ -97,14 +99,15 @@ static const struct suit_object_schema defendant_group =
     DRAFT_GROUP(drafted_defendant, defendant_facts);
 
 #define COLLATERAL_FACT(...) DRAFT_FACT(drafted_collateral, __VA_ARGS__)
-static const struct suit_field_schema thing_facts[] = {
+static const struct suit_field_schema collateral_fields[] = {
     COLLATERAL_FACT(TEXT, what),          COLLATERAL_FACT(TEXT, provider),
     COLLATERAL_FACT(TEXT, kind),          COLLATERAL_FACT(TEXT, registration),
     COLLATERAL_FACT(TEXT, verdict),       COLLATERAL_FACT(DATE, signed_on),
     COLLATERAL_FACT(MONEY, limit),        COLLATERAL_FACT(TEXT, surety),
     COLLATERAL_FACT(MONEY, surety_limit), COLLATERAL_FACT(TRUTH, is_debtors),
 };
-static const struct suit_object_schema thing_group = DRAFT_GROUP(drafted_collateral, thing_facts);
+static const struct suit_object_schema collateral_schema =
+    DRAFT_GROUP(drafted_collateral, collateral_fields);
 
 #define OWED(...) DRAFT_FACT(drafted_sums, __VA_ARGS__)
 static const struct suit_field_schema sum_facts[] = {
@@ -170,7 +173,7 @@ static const struct suit_field_schema judgment_fact_list[] = {
     JUDGED(GROUP, fee, .group = &fee_group),
     JUDGED(LIST, reasons, .group = &reason_group),
     JUDGED(LIST, defendants, .group = &defendant_group),
-    JUDGED(LIST, things, .group = &thing_group),
+    JUDGED(LIST, things, .group = &collateral_schema),
     JUDGED(LIST, appeals, .group = &appeal_group),
     JUDGED(NUMERAL, days),
     JUDGED(TRUTH, is_less),
@@ -179,47 +182,49 @@ static const struct suit_field_schema judgment_fact_list[] = {
 static const struct suit_object_schema judgment_group =
     DRAFT_GROUP(judgment_facts, judgment_fact_list);
 
-static struct money money_of(fen amount)
+static struct money money_from_fen_amount(fen amount)
 {
     return money_of_fen((int64_t)amount);
 }
 
 /* Formats an annual interest rate, which is given in units of 10⁻¹². */
-static struct bytes rate_as_text(struct pool *pool, int64_t rate)
+static struct bytes rate_as_text(struct memory_pool *pool, int64_t rate)
 {
     char text[RATE_TEXT_SIZE];
     return bytes_str(pool_copy_string(pool, bytes_str(rate_format_as_percent(rate, text))));
 }
 
-/* --- findings and reasons --------------------------------------------------------------------- */
+/* --- adding the judge's findings and reasons to the draft judgment ---------------------------- */
 
-static struct bytes topic_result_code(const struct case_award *a, enum contest_topic topic)
+static struct bytes dispute_topic_result_code(const struct case_award *a,
+                                              enum loan_dispute_topic  topic)
 {
-    const enum docket_result result = case_award_topic_result(a, topic);
+    const enum docket_entry_outcome result = case_award_finding_on_dispute_topic(a, topic);
     if (result == RESULT_NOT_PROVED) return BYTES_LIT("not_proved");
     return result == RESULT_PARTLY ? BYTES_LIT("partly") : BYTES_LIT("proved");
 }
 
-static void describe_recorded_repayment(const struct recorded_repayment *r, struct pool *pool,
-                                        struct drafted_findings *out)
+static void add_recorded_repayment_to_draft(const struct recorded_repayment *r,
+                                            struct memory_pool *pool, struct drafted_findings *out)
 {
     struct draft_list_item paid = {.on = r->paid.date, .amount = r->paid.amount};
     if (r->ruling == REPAYMENT_DECLINED) {
         paid.text = draft_sanitise_sentences(pool, r->reason);
         DRAFT_APPEND(pool, out->declined, &paid);
-    } else if (r->kind == REPAYMENT_LATER) DRAFT_APPEND(pool, out->later, &paid);
-    else if (r->kind == REPAYMENT_OMITTED) DRAFT_APPEND(pool, out->repayments, &paid);
+    } else if (r->relation == REPAYMENT_LATER) DRAFT_APPEND(pool, out->later, &paid);
+    else if (r->relation == REPAYMENT_OMITTED) DRAFT_APPEND(pool, out->repayments, &paid);
 }
 
-static struct drafted_findings describe_findings(const struct case_award *a, struct pool *pool)
+static struct drafted_findings build_findings_for_draft(const struct case_award *a,
+                                                        struct memory_pool      *pool)
 {
     const struct judge_findings_of_fact *facts = &a->claim.facts;
 
-    struct drafted_findings out = {.term = topic_result_code(a, TOPIC_TERM),
-                                   .rate = topic_result_code(a, TOPIC_RATE),
-                                   .repayment = topic_result_code(a, TOPIC_REPAYMENT),
-                                   .costs = topic_result_code(a, TOPIC_COSTS),
-                                   .security = topic_result_code(a, TOPIC_GUARANTEE),
+    struct drafted_findings out = {.term = dispute_topic_result_code(a, TOPIC_TERM),
+                                   .rate = dispute_topic_result_code(a, TOPIC_RATE),
+                                   .repayment = dispute_topic_result_code(a, TOPIC_REPAYMENT),
+                                   .costs = dispute_topic_result_code(a, TOPIC_COSTS),
+                                   .security = dispute_topic_result_code(a, TOPIC_GUARANTEE),
                                    .refuses_compound = facts->refuses_compound,
                                    .is_moved = facts->acceleration == ACCELERATION_MOVED &&
                                                a->claim.accelerated_on.year != 0,
@@ -233,14 +238,17 @@ static struct drafted_findings describe_findings(const struct case_award *a, str
                                              .amount = facts->repayments[i].amount};
         DRAFT_APPEND(pool, out.repayments, &paid);
     }
-    POOL_EACH(r, a->compared.records.repayments) describe_recorded_repayment(r, pool, &out);
+    POOL_EACH(r, a->compared.repayment_review.repayments)
+        add_recorded_repayment_to_draft(r, pool, &out);
     return out;
 }
 
-/* A finding needs reasons in the judgment if it rejects part of the plaintiff's case or overrules a
- * defendant's objection. A finding on costs is always stated. */
-static void add_reason(const struct case_award *a, const struct issue *issue, struct pool *pool,
-                       struct suit_array *out)
+/* Adds the reasoning on one issue to the draft judgment. A finding needs written reasons if it
+ * rejects part of the plaintiff's case or overrules a defendant's objection. A finding on costs is
+ * always stated. */
+static void add_issue_reasoning_to_draft(const struct case_award     *a,
+                                         const struct disputed_issue *issue,
+                                         struct memory_pool *pool, struct suit_struct_array *out)
 {
     static const char *const topics[TOPIC_COSTS + 1] = {
         "item", "contract", "drawdown", "term", "rate", "repayment", "sum", "security", "costs"};
@@ -250,30 +258,31 @@ static void add_reason(const struct case_award *a, const struct issue *issue, st
         .what = issue->kind == ISSUE_TOPIC ? bytes_str(issue->title)
                                            : draft_sanitise_line(pool, issue->name),
         .text = draft_sanitise_sentences(pool, found.reason),
-        .result = bytes_str(docket_result_label(found.result)),
+        .result = bytes_str(docket_outcome_label(found.result)),
         .needs_text = found.result != RESULT_PROVED ||
-                      contest_all_defendants_stance(a->contest, issue) == DEFENCE_OBJECTS};
-    if (found.result != RESULT_ABSENT &&
-        (reason.text.n > 0 || reason.needs_text || issue_is_topic(issue, TOPIC_COSTS)))
+                      dispute_combined_defendants_stance(a->dispute, issue) == DEFENCE_OBJECTS};
+    if (found.result != RESULT_ABSENT && (reason.text.n > 0 || reason.needs_text ||
+                                          issue_is_about_dispute_topic(issue, TOPIC_COSTS)))
         DRAFT_APPEND(pool, *out, &reason);
 }
 
-/* --- defendants and their assets -------------------------------------------------------------- */
+/* --- adding each defendant's liability and the collateral to the draft judgment --------------- */
 
-static bool is_debtor(const struct contest *c, const struct award_defendant *p)
+static bool is_principal_debtor(const struct case_dispute *c, const struct award_defendant *p)
 {
-    const struct case_defendant *d = party_case_defendant(&c->of, p->place);
-    return p->found == LIABLE_DEBTOR ||
-           (p->found == LIABLE_JOINT && defendant_has_role(c, d, "borrower")) ||
+    const struct case_defendant *d = case_defendant_at_position(&c->court_case, p->party_number);
+    return p->found_liability == LIABLE_DEBTOR ||
+           (p->found_liability == LIABLE_JOINT && defendant_has_role(c, d, "borrower")) ||
            (award_party_is_liable_as_heir(p) && !defendant_has_role(c, d, "guarantor"));
 }
 
-static void describe_guarantee(const struct case_award *a, const struct case_defendant *d,
-                               struct pool *pool, struct drafted_defendant *out)
+static void add_guarantee_to_draft(const struct case_award *a, const struct case_defendant *d,
+                                   struct memory_pool *pool, struct drafted_defendant *out)
 {
-    const struct filed_suit       suit = party_case_to_filed_suit(&a->contest->of, d->place);
+    const struct filed_suit_defendant_view suit =
+        case_data_for_defence_form(&a->dispute->court_case, d->position);
     const struct guarantee_period period =
-        guarantee_period_of(a->contest, &a->evidence, d, a->claim.all_due_on);
+        guarantee_period_check_expiry(a->dispute, &a->evidence, d, a->claim.all_due_on);
     out->is_guarantor = true;
     out->is_general |=
         out->is_heir && strstr(filed_suit_guarantee_field(&suit, "guarantee_mode"), "连带") == NULL;
@@ -285,121 +294,129 @@ static void describe_guarantee(const struct case_award *a, const struct case_def
     out->is_missed = period.is_missed;
 }
 
-/* The template has standard reasons only for a borrower, guarantor or owner of collateral who is
- * found liable as claimed. For any other finding the judge must write reasons. */
-static void add_defendant(const struct case_award *a, const struct issue *issue,
-                          const struct award_defendant *p, struct pool *pool,
-                          struct suit_array *out)
+/* Adds a defendant and his liability to the draft judgment. The template has standard reasoning
+ * only for a borrower, guarantor or owner of collateral who is found liable as claimed. For any
+ * other finding the judge must write the reasons. */
+static void add_defendant_to_draft(const struct case_award *a, const struct disputed_issue *issue,
+                                   const struct award_defendant *p, struct memory_pool *pool,
+                                   struct suit_struct_array *out)
 {
-    const struct case_defendant *d = party_case_defendant(&a->contest->of, p->place);
+    const struct case_defendant *d =
+        case_defendant_at_position(&a->dispute->court_case, p->party_number);
 
     struct drafted_defendant one = {
-        .who = draft_party_label(pool, &a->contest->of, p->place),
-        .part = bytes_str(liability_codes[p->found]),
+        .who = draft_party_label(pool, &a->dispute->court_case, p->party_number),
+        .part = bytes_str(liability_codes[p->found_liability]),
         .text =
             draft_sanitise_sentences(pool, findings_decode_for_issue(&a->findings, issue).reason),
-        .needs_text = p->found != p->claimed,
-        .is_debtor = is_debtor(a->contest, p),
+        .needs_text = p->found_liability != p->claimed_liability,
+        .is_debtor = is_principal_debtor(a->dispute, p),
         .is_heir = award_party_is_liable_as_heir(p),
-        .is_general = p->found == LIABLE_GENERAL,
-        .limit = money_of(p->limit),
+        .is_general = p->found_liability == LIABLE_GENERAL,
+        .limit = money_from_fen_amount(p->limit),
         .is_principal_limit = p->is_principal_limit,
         .has_unread_limit = p->has_unread_limit};
 
-    if (defendant_has_role(a->contest, d, "guarantor")) describe_guarantee(a, d, pool, &one);
+    if (defendant_has_role(a->dispute, d, "guarantor")) add_guarantee_to_draft(a, d, pool, &one);
     DRAFT_APPEND(pool, *out, &one);
 }
 
-static void describe_collateral_provider(const struct case_judgment   *j,
-                                         const struct award_defendant *p, struct pool *pool,
-                                         struct drafted_collateral *out)
+static void add_collateral_provider_to_draft(const struct proposed_judgment *j,
+                                             const struct award_defendant   *p,
+                                             struct memory_pool             *pool,
+                                             struct drafted_collateral      *out)
 {
-    const struct party_case *c = &j->award.contest->of;
-    out->is_debtors = is_debtor(j->award.contest, p);
-    if (!out->is_debtors) out->surety = draft_party_label(pool, c, p->place);
-    if (p->found == LIABLE_THING && !p->is_heir && money_fen(out->limit) != p->limit)
-        out->surety_limit = money_of(p->limit);
+    const struct case_with_defendants *c = &j->award.dispute->court_case;
+    out->is_debtors = is_principal_debtor(j->award.dispute, p);
+    if (!out->is_debtors) out->surety = draft_party_label(pool, c, p->party_number);
+    if (p->found_liability == LIABLE_COLLATERAL && !p->is_heir && money_fen(out->limit) != p->limit)
+        out->surety_limit = money_from_fen_amount(p->limit);
 }
 
-static void add_drafted_collateral(const struct case_judgment     *j,
-                                   const struct judged_collateral *thing, struct pool *pool,
-                                   struct suit_array *out)
+static void add_drafted_collateral(const struct proposed_judgment *j,
+                                   const struct judged_collateral *collateral,
+                                   struct memory_pool *pool, struct suit_struct_array *out)
 {
-    static const char *const  kinds[] = {"", "抵押", "质押"};
-    static const char *const  verdicts[] = {"refused", "doubtful", "granted"};
-    const struct award       *award = &j->award.award;
-    struct drafted_collateral one = {.what = draft_sanitise_line(pool, thing->filed.thing),
-                                     .provider = draft_sanitise_line(pool, thing->filed.provider),
-                                     .kind = bytes_str(kinds[thing->filed.kind]),
-                                     .registration =
-                                         draft_sanitise_line(pool, thing->filed.registration),
-                                     .verdict = bytes_str(verdicts[thing->verdict]),
-                                     .signed_on = thing->filed.signed_on,
-                                     .limit = money_of(thing->filed.limit)};
+    static const char *const     kinds[] = {"", "抵押", "质押"};
+    static const char *const     verdicts[] = {"refused", "doubtful", "granted"};
+    const struct judgment_award *award = &j->award.award;
+    struct drafted_collateral    one = {
+           .what = draft_sanitise_line(pool, collateral->filed.asset),
+           .provider = draft_sanitise_line(pool, collateral->filed.provider),
+           .kind = bytes_str(kinds[collateral->filed.kind]),
+           .registration = draft_sanitise_line(pool, collateral->filed.registration),
+           .verdict = bytes_str(verdicts[collateral->verdict]),
+           .signed_on = collateral->filed.signed_on,
+           .limit = money_from_fen_amount(collateral->filed.secured_limit_fen)};
     for (size_t i = 0; i < award->parties_n; i++)
-        if (award->parties[i].place == thing->place)
-            describe_collateral_provider(j, &award->parties[i], pool, &one);
+        if (award->parties[i].party_number == collateral->provider_position)
+            add_collateral_provider_to_draft(j, &award->parties[i], pool, &one);
     DRAFT_APPEND(pool, *out, &one);
 }
 
-/* --- sums ------------------------------------------------------------------------------------- */
+/* --- adding the awarded sums to the draft judgment -------------------------------------------- */
 
-static struct drafted_sums describe_sums(const struct case_judgment *j, struct pool *pool)
+static struct drafted_sums build_awarded_sums_for_draft(const struct proposed_judgment *j,
+                                                        struct memory_pool             *pool)
 {
     const int64_t                    highest = (int64_t)LEGAL_SUPPORTED_YEARLY_PPM * PPM;
-    const struct awarded_sums        sums = j->part.sums;
+    const struct awarded_sums        sums = j->operative_part.sums;
     const struct recalculated_claim *claim = &j->award.claim;
-    struct drafted_sums              out = {.principal = money_of(sums.principal),
-                                            .interest = money_of(sums.interest),
-                                            .penalty = money_of(sums.penalty),
-                                            .compound = money_of(sums.compound),
-                                            .costs = money_of(sums.costs),
-                                            .total = money_of(awarded_sums_total(sums)),
-                                            .not_due = money_of(claim->not_due.principal),
-                                            .excess = money_of(claim_split_total(claim->excess)),
-                                            .until = date_of_days(j->part.counted_until),
-                                            .next = date_of_days(j->part.counted_until + 1),
-                                            .day_base = (uint64_t)j->part.day_base,
-                                            .is_reduced = recalculated_claim_is_reduced(claim)};
-    POOL_EACH(a, j->part.accrues) {
-        const struct draft_list_item row = {.text = rate_as_text(pool, a->rate.fixed),
-                                            .amount = money_of(a->base)};
-        if (a->on == ACCRUES_ON_PRINCIPAL) DRAFT_APPEND(pool, out.on_principal, &row);
+    struct drafted_sums              out = {
+                     .principal = money_from_fen_amount(sums.principal),
+                     .interest = money_from_fen_amount(sums.interest),
+                     .penalty = money_from_fen_amount(sums.penalty),
+                     .compound = money_from_fen_amount(sums.compound),
+                     .costs = money_from_fen_amount(sums.costs),
+                     .total = money_from_fen_amount(awarded_sums_total(sums)),
+                     .not_due = money_from_fen_amount(claim->not_due.principal),
+                     .excess = money_from_fen_amount(claim_payment_split_total(claim->excess)),
+                     .until = date_of_days(j->operative_part.counted_until),
+                     .next = date_of_days(j->operative_part.counted_until + 1),
+                     .day_base = (uint64_t)j->operative_part.day_base,
+                     .is_reduced = recalculated_claim_is_reduced(claim),
+    };
+    POOL_EACH(a, j->operative_part.continuing_interest) {
+        const struct draft_list_item row = {.text = rate_as_text(pool, a->rate.fixed_rate),
+                                            .amount = money_from_fen_amount(a->base)};
+        if (a->base_kind == ACCRUES_ON_PRINCIPAL) DRAFT_APPEND(pool, out.on_principal, &row);
         else DRAFT_APPEND(pool, out.on_interest, &row);
-        out.is_over_limit |= a->rate.fixed > highest;
+        out.is_over_limit |= a->rate.fixed_rate > highest;
     }
     return out;
 }
 
-static struct drafted_fee describe_fee(const struct case_judgment *j)
+static struct drafted_fee build_court_fee_for_draft(const struct proposed_judgment *j)
 {
-    const struct docket *docket = &j->award.contest->of.open.status.course.docket;
-    const fen            full = court_fee_of(j->award.claim.claimed.total).full;
-    return (struct drafted_fee){.full = money_of(full),
-                                .total = money_of(j->part.fee_total),
-                                .plaintiffs = money_of(j->part.fee_total - j->part.sums.fee),
-                                .defendants = money_of(j->part.sums.fee),
-                                .is_halved = j->part.fee_total != full,
-                                .is_direct = j->part.is_fee_direct,
-                                .has_preservation =
-                                    docket_last_entry(docket, DOCKET_BIT(PRESERVED), 0) != NULL};
+    const struct docket *docket = &j->award.dispute->court_case.decoded.status.progress.docket;
+    const fen            full = court_fee_for_claim_amount(j->award.claim.claimed.total).full_fee;
+    return (struct drafted_fee){
+        .full = money_from_fen_amount(full),
+        .total = money_from_fen_amount(j->operative_part.fee_total),
+        .plaintiffs =
+            money_from_fen_amount(j->operative_part.fee_total - j->operative_part.sums.fee),
+        .defendants = money_from_fen_amount(j->operative_part.sums.fee),
+        .is_halved = j->operative_part.fee_total != full,
+        .is_direct = j->operative_part.is_fee_paid_to_plaintiff,
+        .has_preservation = docket_find_last_entry(docket, DOCKET_BIT(PRESERVED), 0) != NULL};
 }
 
 /* Groups the parties by the length of their appeal period. The list stays empty if all have the
  * usual period. */
-static void list_appeal_periods(const struct party_case *c, struct pool *pool,
-                                struct suit_array *out)
+static void add_appeal_periods_to_draft(const struct case_with_defendants *c,
+                                        struct memory_pool *pool, struct suit_struct_array *out)
 {
-    const struct court_progress *course = &c->open.status.course;
-    struct draft_list_item usual = {.number = (uint64_t)court_progress_appeal_days(course, 0)},
+    const struct court_case_progress *progress = &c->decoded.status.progress;
+    struct draft_list_item usual = {.number = (uint64_t)court_case_appeal_period_days(progress, 0)},
                            longer = {0};
-    POOL_EACH(p, c->open.line.parties) {
-        if (!court_progress_has_party(course, p->place)) continue;
-        const uint64_t          days = (uint64_t)court_progress_appeal_days(course, p->place);
+    POOL_EACH(p, c->decoded.filing.parties) {
+        if (!court_case_has_party(progress, p->position)) continue;
+        const uint64_t days = (uint64_t)court_case_appeal_period_days(progress, p->position);
         struct draft_list_item *period = days == usual.number ? &usual : &longer;
         if (period->what.n > 0)
-            period->what = draft_concat_text(pool, period->what, BYTES_LIT("、"));
-        period->what = draft_concat_text(pool, period->what, draft_party_label(pool, c, p->place));
+            period->what = draft_concatenate_texts(pool, period->what, BYTES_LIT("、"));
+        period->what =
+            draft_concatenate_texts(pool, period->what, draft_party_label(pool, c, p->position));
         period->number = days;
     }
     if (longer.number == 0) return;
@@ -407,42 +424,45 @@ static void list_appeal_periods(const struct party_case *c, struct pool *pool,
     DRAFT_APPEND(pool, *out, &longer);
 }
 
-/* --- the whole -------------------------------------------------------------------------------- */
+/* --- assembling the draft judgment ------------------------------------------------------------ */
 
-/* The award lists its parties in the same order as the issues of liability, so the loop advances
- * through both together. */
-static void list_issues(const struct case_judgment *j, struct pool *pool, struct judgment_facts *f)
+/* Adds the reasoning on each disputed issue to the draft judgment. The list of liable defendants
+ * has the same order as the issues about liability, so the loop advances through both together. */
+static void add_issues_to_draft(const struct proposed_judgment *j, struct memory_pool *pool,
+                                struct judgment_facts *f)
 {
-    const struct contest         *c = j->award.contest;
+    const struct case_dispute    *c = j->award.dispute;
     const struct award_defendant *party = j->award.award.parties;
-    for (const struct issue *issue = c->issues; issue < c->issues + c->issues_n; issue++) {
+    for (const struct disputed_issue *issue = c->issues; issue < c->issues + c->issues_n; issue++) {
         if (issue->kind != ISSUE_LIABILITY) {
-            add_reason(&j->award, issue, pool, &f->reasons);
+            add_issue_reasoning_to_draft(&j->award, issue, pool, &f->reasons);
             continue;
         }
-        f->is_anybody_liable |= party->found != LIABLE_NONE;
-        add_defendant(&j->award, issue, party++, pool, &f->defendants);
+        f->is_anybody_liable |= party->found_liability != LIABLE_NONE;
+        add_defendant_to_draft(&j->award, issue, party++, pool, &f->defendants);
     }
-    POOL_EACH(thing, j->things) {
-        add_drafted_collateral(j, thing, pool, &f->things);
-        f->is_less |= thing->verdict == SECURITY_REFUSED;
+    POOL_EACH(collateral, j->collateral) {
+        add_drafted_collateral(j, collateral, pool, &f->things);
+        f->is_less |= collateral->verdict == SECURITY_REFUSED;
     }
 }
 
-const char *judgment_draft_refusal(const struct case_judgment *j)
+const char *judgment_draft_refusal_reason(const struct proposed_judgment *j)
 {
-    const struct contest *c = j->award.contest;
-    if (findings_stage(c, &j->award.findings) == FINDINGS_CLOSED)
+    const struct case_dispute *c = j->award.dispute;
+    if (findings_current_stage(c, &j->award.findings) == FINDINGS_CLOSED)
         return "本案尚未立案，或未经判决即已终结，不能生成判决书草稿";
-    if (desk_is_other_judge(&c->of.desk, &c->of.open.status.course.docket))
+    if (case_is_assigned_to_other_judge(&c->court_case.desk,
+                                        &c->court_case.decoded.status.progress.docket))
         return "本案由其他法官承办：判决书草稿仅承办法官可以生成";
     return NULL;
 }
 
-static enum gz_err check_draftable(const struct case_judgment *j, struct buf *why)
+static enum gz_err require_judgment_draftable(const struct proposed_judgment *j, struct buf *why)
 {
-    const char *refusal = judgment_draft_refusal(j);
-    const bool  is_closed = findings_stage(j->award.contest, &j->award.findings) == FINDINGS_CLOSED;
+    const char *refusal = judgment_draft_refusal_reason(j);
+    const bool  is_closed =
+        findings_current_stage(j->award.dispute, &j->award.findings) == FINDINGS_CLOSED;
     if (refusal != NULL) return refuse(why, is_closed ? GZ_CONFLICT : GZ_DENIED, refusal);
     if (j->is_ready) return GZ_OK;
     TRY(buf_add_str(why, "暂不能生成判决书草稿"));
@@ -451,28 +471,30 @@ static enum gz_err check_draftable(const struct case_judgment *j, struct buf *wh
     return GZ_CONFLICT;
 }
 
-enum gz_err judgment_draft_write(const struct case_judgment *j, struct buf *out, struct buf *why)
+enum gz_err judgment_draft_write(const struct proposed_judgment *j, struct buf *out,
+                                 struct buf *why)
 {
-    DEFER(case_award_sheet_fini) struct case_award_sheet sheet = {0};
-    DEFER(pool_fini) struct pool                         pool = {0};
-    const struct party_case                             *c = &j->award.contest->of;
-    TRY(check_draftable(j, why));
-    const struct judgment_pleadings trial = judgment_pleadings_of(&j->award, &pool);
-    const struct drafted_findings   found = describe_findings(&j->award, &pool);
-    const struct drafted_sums       owed = describe_sums(j, &pool);
-    const struct drafted_fee        fee = describe_fee(j);
+    DEFER(award_calculation_sheet_fini) struct award_calculation_sheet sheet = {0};
+    DEFER(pool_fini) struct memory_pool                                pool = {0};
+    const struct case_with_defendants *c = &j->award.dispute->court_case;
+    TRY(require_judgment_draftable(j, why));
+    const struct judgment_pleadings trial = judgment_pleadings_collect(&j->award, &pool);
+    const struct drafted_findings   found = build_findings_for_draft(&j->award, &pool);
+    const struct drafted_sums       owed = build_awarded_sums_for_draft(j, &pool);
+    const struct drafted_fee        fee = build_court_fee_for_draft(j);
     struct judgment_facts           f = {&trial,
                                          &found,
                                          &owed,
                                          &fee,
-                                         .days = (uint64_t)j->part.days,
-                                         .is_less = j->award.award.is_less};
-    list_issues(j, &pool, &f);
-    list_appeal_periods(c, &pool, &f.appeals);
+                                         .days = (uint64_t)j->operative_part.days_to_pay,
+                                         .is_less = j->award.award.is_less_than_claimed};
+    add_issues_to_draft(j, &pool, &f);
+    add_appeal_periods_to_draft(c, &pool, &f.appeals);
     TRY(pool_check_allocations(&pool));
-    if (f.is_anybody_liable) TRY(case_award_sheet_make(&j->award, &sheet, why));
-    return decision_draft_write(c,
-                                &(struct decision_draft){"forms/judgment", &judgment_group, &f,
-                                                         f.is_anybody_liable ? &sheet.paper : NULL},
-                                out);
+    if (f.is_anybody_liable) TRY(award_calculation_sheet_make(&j->award, &sheet, why));
+    return decision_draft_write_docx(
+        c,
+        &(struct decision_draft){"forms/judgment", &judgment_group, &f,
+                                 f.is_anybody_liable ? &sheet.paper : NULL},
+        out);
 }

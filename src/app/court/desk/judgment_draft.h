@@ -1,14 +1,15 @@
 /* The draft of a judgment (判决书草稿) as a Word document, worded by data/forms/judgment.txt. */
 #pragma once
-#include "app/court/desk/case_judgment.h"
+#include "app/court/desk/proposed_judgment.h"
 
 /* Returns a sentence on why the user may not have a draft judgment at all, because the case is not
  * open for judgment or is another judge's. Returns NULL otherwise. */
-const char *judgment_draft_refusal(const struct case_judgment *j);
+const char *judgment_draft_refusal_reason(const struct proposed_judgment *j);
 
 /* Appends the draft judgment as DOCX. GZ_DENIED: the case is another judge's. GZ_CONFLICT: the case
  * has ended without a judgment, or is not ready for one. GZ_LIMIT: the calculation sheet is too
  * long. Each error comes with a message in *why. The caller audits the request with the reason
  * JUDGMENT_DRAFT_AUDITED. */
-enum gz_err judgment_draft_write(const struct case_judgment *j, struct buf *out, struct buf *why);
+enum gz_err judgment_draft_write(const struct proposed_judgment *j, struct buf *out,
+                                 struct buf *why);
 #define JUDGMENT_DRAFT_AUDITED "下载判决书草稿"

@@ -2,9 +2,9 @@
 
 #include "app/court/filing_json_helpers.h"
 #include "base/folded_number.h"
-#include "base/name_variant.h"
+#include "base/name_character_variants.h"
 #include "base/wiped_buf.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 
 enum { NUMBER_PART_MIN = 6, IDENTITY_NUMBER_LENGTH = 18 };
 /* The kinds of search term. Each term is stored as its kind, its normalised text and a NUL. */
@@ -13,7 +13,7 @@ enum search_term_kind { SEARCH_NAME = 1, SEARCH_NUMBER };
 enum gz_err suit_search_normalise(struct bytes text, struct buf *out)
 {
     DEFER(wiped_buf_fini) struct buf usual = {0};
-    TRY(name_variant_add_canonical(text, &usual));
+    TRY(name_append_canonical_form(text, &usual));
     return folded_number_add(buf_bytes(&usual), out);
 }
 
@@ -39,61 +39,65 @@ static enum gz_err add_operator_id_search_term(const char *type, struct buf *out
     return add_search_term(SEARCH_NUMBER, number, out);
 }
 
-static enum gz_err add_element_search_terms(const json_t *owner, struct buf *out)
+static enum gz_err add_complaint_field_search_terms(const json_t *owner, struct buf *out)
 {
     const char *name;
     json_t     *value;
     json_object_foreach(json_object_get(owner, "elements"), name, value) {
-        if (is_element_or_variant(name, "representative"))
+        if (is_field_or_numbered_variant(name, "representative"))
             TRY(add_search_term(SEARCH_NAME, json_string_value(value), out));
-        if (is_element_or_variant(name, "contract_number"))
+        if (is_field_or_numbered_variant(name, "contract_number"))
             TRY(add_search_term(SEARCH_NUMBER, json_string_value(value), out));
-        if (is_element_or_variant(name, "entity_type"))
+        if (is_field_or_numbered_variant(name, "entity_type"))
             TRY(add_operator_id_search_term(json_string_value(value), out));
     }
     return GZ_OK;
 }
 
-enum gz_err suit_search_write_terms(const struct filing_row *f, const json_t *line,
+enum gz_err suit_search_write_terms(const struct filing_row *f, const json_t *filing_json,
                                     const json_t *status, struct buf *out)
 {
     TRY(add_search_term(SEARCH_NAME, f->reference, out));
     TRY(add_search_term(SEARCH_NAME, json_member_str(status, "case_number"), out));
     TRY(add_search_term(SEARCH_NUMBER, f->receipt_id, out));
-    JSON_EACH(one, json_object_get(line, "participants")) {
+    JSON_EACH(one, json_object_get(filing_json, "participants")) {
         TRY(add_search_term(SEARCH_NAME, json_member_str(one, "name"), out));
         TRY(add_search_term(SEARCH_NUMBER, json_member_str(one, "id_number"), out));
-        TRY(add_element_search_terms(one, out));
+        TRY(add_complaint_field_search_terms(one, out));
     }
-    JSON_EACH(one, json_object_get(line, "subject"))
+    JSON_EACH(one, json_object_get(filing_json, "subject"))
         TRY(add_search_term(SEARCH_NUMBER, json_string_value(one), out));
     JSON_EACH(one, json_object_get(status, "evidence"))
         TRY(add_search_term(SEARCH_NUMBER, json_member_str(one, "id"), out));
-    return add_element_search_terms(line, out);
+    return add_complaint_field_search_terms(filing_json, out);
 }
 
-enum gz_err suit_search_is_contract_number(const json_t *line, struct bytes folded, bool *out)
+enum gz_err search_text_equals_contract_number(const json_t *filing_json, struct bytes normalised,
+                                               bool *is_equal)
 {
     const char *name;
     json_t     *value;
-    *out = false;
-    json_object_foreach(json_object_get(line, "elements"), name, value) {
+    *is_equal = false;
+    json_object_foreach(json_object_get(filing_json, "elements"), name, value) {
         DEFER(wiped_buf_fini) struct buf number = {0};
-        if (!is_element_or_variant(name, "contract_number") || !json_is_string(value)) continue;
+        if (!is_field_or_numbered_variant(name, "contract_number") || !json_is_string(value))
+            continue;
         TRY(suit_search_normalise(bytes_str(json_string_value(value)), &number));
-        *out |= bytes_eq(buf_bytes(&number), folded);
+        *is_equal |= bytes_eq(buf_bytes(&number), normalised);
     }
     return GZ_OK;
 }
 
-bool suit_search_matches(struct bytes terms, struct bytes folded)
+bool suit_search_matches(struct bytes terms, struct bytes normalised)
 {
-    if (folded.n == 0 || memmem(terms.p, terms.n, folded.p, folded.n) == NULL) return false;
-    if (folded.n >= NUMBER_PART_MIN) return true;
+    if (normalised.n == 0 || memmem(terms.p, terms.n, normalised.p, normalised.n) == NULL)
+        return false;
+    if (normalised.n >= NUMBER_PART_MIN) return true;
     for (size_t at = 0; at < terms.n;) {
         const struct bytes term = bytes_str((const char *)terms.p + at + 1);
-        if (terms.p[at] == SEARCH_NUMBER ? bytes_eq(term, folded)
-                                         : memmem(term.p, term.n, folded.p, folded.n) != NULL)
+        if (terms.p[at] == SEARCH_NUMBER
+                ? bytes_eq(term, normalised)
+                : memmem(term.p, term.n, normalised.p, normalised.n) != NULL)
             return true;
         at += term.n + 2;
     }

@@ -1,7 +1,7 @@
 app_sources += files(
-  'case_papers.c',
-  'file_archive.c',
-  'file_list.c',
-  'file_list_update.c',
-  'file_name.c',
+  'case_file_documents.c',
+  'streaming_zip.c',
+  'case_file_list.c',
+  'case_file_list_update.c',
+  'safe_file_name.c',
 )

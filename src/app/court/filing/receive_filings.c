@@ -4,173 +4,183 @@
 #include <stdlib.h>
 
 #include "app/audit_note.h"
-#include "app/court/evidence/store_report.h"
-#include "app/court/filing/open_case.h"
+#include "app/court/evidence/verification_report_store.h"
+#include "app/court/filing/decoded_suit.h"
 #include "app/court/filing/suit_amendment.h"
-#include "app/court/filing/suit_request.h"
-#include "app/court/filing/current_filing.h"
-#include "app/court/filing/lost_entries.h"
+#include "app/court/filing/plaintiff_requests_in_suit.h"
+#include "app/court/filing/merge_later_filings.h"
+#include "app/court/filing/docket_recovery_after_restore.h"
 #include "app/court/filing_status.h"
-#include "app/court/make_receipt.h"
+#include "app/court/court_chain_records.h"
 #include "app/court/plaintiff_response.h"
 #include "base/beijing.h"
 #include "base/heap_cleanup.h"
 #include "host/host.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 #include "litigation/case/settlement_plan_check.h"
 #include "litigation/court_fee.h"
-#include "litigation/deadline/deadline_code.h"
-#include "store/court/status_webhook.h"
-#include "store/court/follow_up_queue.h"
-#include "store/court/uploaded_status.h"
-#include "store/court/recovered_record_count.h"
+#include "litigation/deadline/deadline_types.h"
+#include "store/court/status_webhook_queue.h"
+#include "store/court/follow_up_filing_queue.h"
+#include "store/court/status_recovery_upload.h"
+#include "store/court/records_recovered_after_restore.h"
 
 enum { LINE_RESULT = 32 };
 
 /* The state of one submitted filing (one line of JSON) while it is processed. */
-struct filing_intake {
-    struct filing_batch     *b;
-    struct checked_filing    f;
-    struct filing_row        filed; /* the new row, or the existing one with this reference */
-    /* The copy of the status that the filer uploaded after a restore; upload_id 0: none. */
-    struct filer_status_copy held;
-    const char              *result;
+struct filing_intake_context {
+    struct filing_check_context *batch;
+    struct checked_filing        checked;
+    /* The filing's new database row, or the stored one with the same reference */
+    struct filing_row            row;
+    /* The filer's own copy of this filing's status, uploaded after the court restored a backup. Its
+     * upload_id is 0 if there is none. */
+    struct filer_status_copy     filer_status_copy;
+    const char                  *result_code;
 };
-static void filing_intake_fini(struct filing_intake *t)
+static void filing_intake_context_fini(struct filing_intake_context *t)
 {
-    filer_status_copy_fini(&t->held);
-    checked_filing_fini(&t->f);
-    filing_row_fini(&t->filed);
+    filer_status_copy_fini(&t->filer_status_copy);
+    checked_filing_fini(&t->checked);
+    filing_row_fini(&t->row);
 }
 
-/* --- the response ----------------------------------------------------------------------------- */
+/* --- building the JSON response --------------------------------------------------------------- */
 
-static json_t *defect_json(const struct filing_defect *d)
+static json_t *validation_error_json(const struct filing_validation_error *d)
 {
     return json_pack("{s:s%, s:s, s:s, s:s}", "pointer",
                      d->pointer.n == 0 ? "" : (const char *)d->pointer.p, d->pointer.n, "code",
                      d->code, "detail", d->detail, "hinders",
-                     d->hinders_receipt ? "receipt" : "acceptance");
+                     d->blocks_receipt ? "receipt" : "acceptance");
 }
 
-static json_t *defects_json(const struct filing_defects *defects)
+static json_t *validation_errors_json(const struct filing_validation_errors *defects)
 {
     json_t *list = defects->n == 0 ? NULL : json_array();
-    for (const struct filing_defect *d = defects->first; d != NULL; d = d->next)
-        (void)json_array_append_new(list, defect_json(d));
+    for (const struct filing_validation_error *d = defects->first; d != NULL; d = d->next)
+        (void)json_array_append_new(list, validation_error_json(d));
     return list;
 }
 
-static bool has_reference(const struct filing_intake *t)
+static bool filing_has_reference(const struct filing_intake_context *t)
 {
-    return t->f.filing.reference.n > 0;
+    return t->checked.filing.reference.n > 0;
 }
 
-static json_t *fee_json(struct bytes amount)
+static json_t *court_fee_json(struct bytes claim_amount)
 {
     struct money m;
     char         text[MONEY_TEXT_SIZE];
-    if (amount.n == 0 || money_decode(amount, &m) != GZ_OK || money_fen(m) == 0) return NULL;
-    const struct court_fee fee = court_fee_of(money_fen(m));
-    return json_pack("{s:s}", "amount", money_encode(money_of_fen((int64_t)fee.full), text));
+    if (claim_amount.n == 0 || money_decode(claim_amount, &m) != GZ_OK || money_fen(m) == 0)
+        return NULL;
+    const struct court_fee fee = court_fee_for_claim_amount(money_fen(m));
+    return json_pack("{s:s}", "amount", money_encode(money_of_fen((int64_t)fee.full_fee), text));
 }
 
-static enum gz_err add_result(const struct filing_intake *t, size_t line, enum filing_mode mode,
-                              json_t *results)
+static enum gz_err add_filing_result_to_response(const struct filing_intake_context *t,
+                                                 size_t line_number, enum filing_mode mode,
+                                                 json_t *results)
 {
-    const struct bytes reference = t->f.filing.reference;
-    const bool         is_dry = mode == FILING_DRY_RUN && t->f.filing.root != NULL;
-    json_t            *r = json_pack("{s:I, s:s}", "line", (json_int_t)line, "result", t->result);
-    int                failed = r == NULL;
-    if (has_reference(t))
+    const struct bytes reference = t->checked.filing.reference;
+    const bool         is_dry = mode == FILING_DRY_RUN && t->checked.filing.root != NULL;
+    json_t *r = json_pack("{s:I, s:s}", "line", (json_int_t)line_number, "result", t->result_code);
+    int     failed = r == NULL;
+    if (filing_has_reference(t))
         failed |= json_object_set_new(r, "reference",
                                       json_stringn((const char *)reference.p, reference.n));
-    if (t->f.defects.n > 0) failed |= json_object_set_new(r, "errors", defects_json(&t->f.defects));
-    if (t->filed.status.n > 0)
-        failed |= json_object_set_new(r, "status", filing_status_load(&t->filed));
-    if (is_dry && t->f.evidence != NULL) failed |= json_object_set(r, "evidence", t->f.evidence);
-    json_t *fee = is_dry ? fee_json(t->f.filing.amount) : NULL;
+    if (t->checked.defects.n > 0)
+        failed |= json_object_set_new(r, "errors", validation_errors_json(&t->checked.defects));
+    if (t->row.status.n > 0)
+        failed |= json_object_set_new(r, "status", filing_status_load(&t->row));
+    if (is_dry && t->checked.evidence != NULL)
+        failed |= json_object_set(r, "evidence", t->checked.evidence);
+    json_t *fee = is_dry ? court_fee_json(t->checked.filing.amount) : NULL;
     if (fee != NULL) failed |= json_object_set_new(r, "fee", fee);
     return failed || json_array_append_new(results, r) != 0 ? GZ_MEMORY : GZ_OK;
 }
 
-/* --- repeated references ---------------------------------------------------------------------- */
+/* --- detecting a filing that was already submitted -------------------------------------------- */
 
 /* Looks for an earlier filing with the same reference. This comes before all validation, so that a
  * repeated submission never fails because the rules have changed. */
-static enum gz_err find_repeated_filing(struct filing_intake *t)
+static enum gz_err find_filing_with_same_reference(struct filing_intake_context *t)
 {
-    const enum gz_err e =
-        filing_row_get(t->b->db, t->b->filer->id, t->f.filing.reference, &t->filed);
+    const enum gz_err e = filing_row_get_by_reference(t->batch->db, t->batch->filer->id,
+                                                      t->checked.filing.reference, &t->row);
     if (e == GZ_MISSING) return GZ_OK;
     TRY(e);
-    t->result = hash_eq(t->filed.sm3, t->f.sm3) ? "repeated" : "conflict";
-    t->f.defects = (struct filing_defects){0};
+    t->result_code = hash_eq(t->row.sm3, t->checked.sm3) ? "repeated" : "conflict";
+    t->checked.defects = (struct filing_validation_errors){0};
     return GZ_OK;
 }
 
-/* --- filings resubmitted after a restore ------------------------------------------------------ */
+/* --- handling filings that are resubmitted after a restore from backup ------------------------ */
 
-static enum gz_err find_uploaded_status_copy(struct filing_intake *t)
+static enum gz_err find_uploaded_status_copy(struct filing_intake_context *t)
 {
-    const enum gz_err e = filer_status_copy_find(t->b->court, t->b->db, t->b->filer, &t->f.filing,
-                                                 t->f.line, &t->held);
+    const enum gz_err e =
+        filer_status_copy_find(t->batch->court, t->batch->db, t->batch->filer, &t->checked.filing,
+                               t->checked.json, &t->filer_status_copy);
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-static bool has_earlier_receipt(const struct filing_intake *t)
+static bool has_receipt_from_before_restore(const struct filing_intake_context *t)
 {
-    return t->held.upload_id != 0;
+    return t->filer_status_copy.upload_id != 0;
 }
 
-/* Selects the errors to keep for a filing that is resubmitted after a restore with the court's
- * signed receipt. Its content passed once, so only a missing file or a missing suit can now block
- * it. */
-static bool still_blocks_filing(const struct filing_defect *d)
+/* Whether a validation error is still reported for a filing that is resubmitted after a restore
+ * from backup. The court has already signed a receipt for that filing. So of the errors that
+ * prevent a receipt, only a missing file or an unknown suit still counts. */
+static bool error_applies_to_resubmission(const struct filing_validation_error *d)
 {
-    return !d->hinders_receipt || strcmp(d->code, "file_missing") == 0 ||
+    return !d->blocks_receipt || strcmp(d->code, "file_missing") == 0 ||
            strcmp(d->code, "about_unknown") == 0;
 }
 
 /* After a restore, queues for re-entry the docket steps that the filer's copy of the status has and
- * the court's docket lacks (lost_entries.h). */
-static enum gz_err queue_steps_lost_in_restore(struct filing_intake *t)
+ * the court's docket lacks (docket_recovery_after_restore.h). */
+static enum gz_err queue_steps_lost_in_restore(struct filing_intake_context *t)
 {
-    if (!has_earlier_receipt(t)) return GZ_OK;
-    TRY(lost_entries_queue(t->b->db, &t->filed, &t->held));
-    return uploaded_status_remove(t->b->db, t->b->filer->id, t->f.filing.reference);
+    if (!has_receipt_from_before_restore(t)) return GZ_OK;
+    TRY(lost_docket_steps_queue_for_review(t->batch->db, &t->row, &t->filer_status_copy));
+    return status_recovery_upload_remove(t->batch->db, t->batch->filer->id,
+                                         t->checked.filing.reference);
 }
 
-static enum gz_err compare_known(struct filing_intake *t)
+static enum gz_err queue_lost_steps_of_resubmission(struct filing_intake_context *t)
 {
     DEFER(db_rollback) struct db *open = NULL;
-    if (!has_earlier_receipt(t) || !hash_eq(t->filed.sm3, t->f.sm3)) return GZ_OK;
-    TRY(db_begin_early(t->b->db));
-    open = t->b->db;
+    if (!has_receipt_from_before_restore(t) || !hash_eq(t->row.sm3, t->checked.sm3)) return GZ_OK;
+    TRY(db_begin_early(t->batch->db));
+    open = t->batch->db;
     TRY(queue_steps_lost_in_restore(t));
     open = NULL;
-    return db_commit(t->b->db);
+    return db_commit(t->batch->db);
 }
 
-/* --- its plan --------------------------------------------------------------------------------- */
+/* --- validating a filing's settlement plan ---------------------------------------------------- */
 
-static struct court_desk desk_of_intake(const struct filing_intake *t, struct time now)
+static struct court_staff_context court_context_for_intake(const struct filing_intake_context *t,
+                                                           struct time                         now)
 {
-    return (struct court_desk){
-        .court = t->b->court, .db = t->b->db, .now = now, .filer = t->b->filer};
+    return (struct court_staff_context){
+        .court = t->batch->court, .db = t->batch->db, .now = now, .filer = t->batch->filer};
 }
 
 /* Validates a settlement plan, which names defendants by their positions in the suit as amended. */
-static enum gz_err check_settlement_plan(struct filing_intake *t)
+static enum gz_err check_settlement_plan(struct filing_intake_context *t)
 {
-    DEFER(open_case_fini) struct open_case suit = {0};
-    const struct court_desk                d = desk_of_intake(t, t->b->now);
-    const bool has_suit = t->f.about.id != 0 && t->f.about.about_id == 0;
-    if (!t->f.filing.plan.is_given) return GZ_OK;
-    if (has_suit) TRY(open_case_init(&suit, &d, &t->f.about));
-    return settlement_plan_check(&t->f.filing, has_suit ? &suit.status.course : NULL,
-                                 date_in_beijing(t->b->now), &t->f.defects);
+    DEFER(decoded_suit_fini) struct decoded_suit suit = {0};
+    const struct court_staff_context             d = court_context_for_intake(t, t->batch->now);
+    const bool                                   has_suit =
+        t->checked.related_suit.id != 0 && t->checked.related_suit.parent_filing_id == 0;
+    if (!t->checked.filing.plan.is_given) return GZ_OK;
+    if (has_suit) TRY(decoded_suit_init(&suit, &d, &t->checked.related_suit));
+    return settlement_plan_check(&t->checked.filing, has_suit ? &suit.status.progress : NULL,
+                                 date_in_beijing(t->batch->now), &t->checked.defects);
 }
 
 /* --- storing a filing ------------------------------------------------------------------------- */
@@ -178,29 +188,32 @@ static enum gz_err check_settlement_plan(struct filing_intake *t)
 /* LAW 民事诉讼法#126: the court has seven days to review, counted again after a supplement. */
 static int64_t review_deadline_of(struct time from)
 {
-    return date_to_days(deadline_date_from_start(LAST_DAY_ACCEPT, date_in_beijing(from)).date);
+    return date_to_days(deadline_of_duty_started_on(LAST_DAY_ACCEPT, date_in_beijing(from)).date);
 }
 
-/* After a restore the suit may not have its case number back yet, and a request could then bypass
- * the judge. So a request also waits if the filer's uploaded status shows that it waited before. */
-static bool waits_for_ruling(const struct filing_intake *t)
+/* Whether a request in a suit must wait for a judge's ruling. Normally that depends on the kind of
+ * request and on whether the suit is registered. A restore from backup can lose the registration,
+ * so the request also waits if the filer's copy of its status shows it as waiting. */
+static bool filing_needs_judge_ruling(const struct filing_intake_context *t)
 {
-    const json_t *first = json_array_get(json_object_get(t->held.status, "docket"), 0);
-    const char   *code = json_string_value(json_object_get(first, "code"));
-    return suit_request_needs_ruling(&t->f.about, t->f.filing.kind) ||
-           (code != NULL && strcmp(code, court_state_name(COURT_RECEIVED)) == 0);
+    const json_t *first =
+        json_array_get(json_object_get(t->filer_status_copy.status_json, "docket"), 0);
+    const char *code = json_string_value(json_object_get(first, "code"));
+    return suit_request_needs_ruling(&t->checked.related_suit, t->checked.filing.kind) ||
+           (code != NULL && strcmp(code, court_filing_state_name(COURT_RECEIVED)) == 0);
 }
 
-static void fill_new_filing_row(struct filing_intake *t, struct time now)
+static void fill_new_filing_row(struct filing_intake_context *t, struct time now)
 {
-    struct filing_row   *to = &t->filed;
-    const struct filing *f = &t->f.filing;
-    const bool           is_decided = f->about.n > 0 && !waits_for_ruling(t);
-    const struct time    received = has_earlier_receipt(t) ? t->held.received_at : now;
+    struct filing_row   *to = &t->row;
+    const struct filing *f = &t->checked.filing;
+    const bool           is_decided = f->about.n > 0 && !filing_needs_judge_ruling(t);
+    const struct time    received =
+        has_receipt_from_before_restore(t) ? t->filer_status_copy.received_at : now;
     now.ns -= now.ns % 1000000; /* the receipt's time has only milliseconds */
-    *to = (struct filing_row){.filer_id = t->b->filer->id,
-                              .about_id = t->f.about.id,
-                              .sm3 = t->f.sm3,
+    *to = (struct filing_row){.filer_id = t->batch->filer->id,
+                              .parent_filing_id = t->checked.related_suit.id,
+                              .sm3 = t->checked.sm3,
                               .state = is_decided ? COURT_ACCEPTED : COURT_RECEIVED,
                               .received_ms = time_to_ms(received)};
     (void)snprintf(to->reference, sizeof to->reference, "%.*s", (int)f->reference.n,
@@ -208,44 +221,51 @@ static void fill_new_filing_row(struct filing_intake *t, struct time now)
     (void)snprintf(to->kind, sizeof to->kind, "%.*s", (int)f->kind.n, (const char *)f->kind.p);
     (void)snprintf(to->court, sizeof to->court, "%.*s", (int)f->court.n, (const char *)f->court.p);
     uuid_v7(now, to->receipt_id);
-    if (has_earlier_receipt(t)) memcpy(to->receipt_id, t->held.receipt_id, sizeof to->receipt_id);
-    if (f->about.n == 0) to->accept_by = review_deadline_of(now);
+    if (has_receipt_from_before_restore(t))
+        memcpy(to->receipt_id, t->filer_status_copy.receipt_id, sizeof to->receipt_id);
+    if (f->about.n == 0) to->review_deadline_day = review_deadline_of(now);
 }
 
-static enum gz_err store_upload_links_and_hashes(struct filing_intake *t)
+static enum gz_err link_uploads_and_store_suit_hashes(struct filing_intake_context *t)
 {
-    struct db *db = t->b->db;
-    for (size_t i = 0; i < t->f.uploads_n; i++)
-        TRY(upload_link_to_filing(db, t->f.uploads[i], t->filed.id));
-    if (!filing_is_suit(t->f.filing.kind)) return GZ_OK;
-    for (enum suit_identity_hash_role r = MARK_SUBJECT; r <= MARK_DEFENDANT; r++)
-        TRY(suit_identity_hashes_replace(db, t->filed.id, r, t->f.marks, t->f.marks_n));
+    struct db *db = t->batch->db;
+    for (size_t i = 0; i < t->checked.uploads_n; i++)
+        TRY(upload_link_to_filing(db, t->checked.uploads[i], t->row.id));
+    if (!filing_is_suit(t->checked.filing.kind)) return GZ_OK;
+    for (enum duplicate_suit_hash_role r = HASH_ROLE_DISPUTE_SUBJECT; r <= HASH_ROLE_DEFENDANT; r++)
+        TRY(duplicate_suit_hashes_replace(db, t->row.id, r, t->checked.identity_hashes,
+                                          t->checked.identity_hashes_n));
     return GZ_OK;
 }
 
-/* Updates the hashes that detect duplicate suits. A supplement's subjects and parties replace the
- * suit's. */
-static enum gz_err update_hashes_from_supplement(const struct filing_intake *t)
+/* Updates the suit's hashes by which duplicate suits are detected. If the supplement names parties
+ * or subjects of the dispute, their hashes replace those of the suit. */
+static enum gz_err update_suit_hashes_from_supplement(const struct filing_intake_context *t)
 {
-    struct db   *db = t->b->db;
-    const size_t n = t->f.marks_n;
-    if (t->f.filing.subjects_n > 0)
-        TRY(suit_identity_hashes_replace(db, t->f.about.id, MARK_SUBJECT, t->f.marks, n));
-    if (t->f.filing.parties_n == 0) return GZ_OK;
-    TRY(suit_identity_hashes_replace(db, t->f.about.id, MARK_PLAINTIFF, t->f.marks, n));
-    return suit_identity_hashes_replace(db, t->f.about.id, MARK_DEFENDANT, t->f.marks, n);
+    struct db   *db = t->batch->db;
+    const size_t n = t->checked.identity_hashes_n;
+    if (t->checked.filing.subjects_n > 0)
+        TRY(duplicate_suit_hashes_replace(db, t->checked.related_suit.id, HASH_ROLE_DISPUTE_SUBJECT,
+                                          t->checked.identity_hashes, n));
+    if (t->checked.filing.parties_n == 0) return GZ_OK;
+    TRY(duplicate_suit_hashes_replace(db, t->checked.related_suit.id, HASH_ROLE_PLAINTIFF,
+                                      t->checked.identity_hashes, n));
+    return duplicate_suit_hashes_replace(db, t->checked.related_suit.id, HASH_ROLE_DEFENDANT,
+                                         t->checked.identity_hashes, n);
 }
 
-/* LAW 民事诉讼法#148: once a suit is registered, a judge rules on its withdrawal. */
-static void withdraw_suit(struct filing_row *suit, struct docket_draft *e)
+/* Withdraws a suit that is not registered yet. Once it is registered, a judge must rule on its
+ * withdrawal (LAW 民事诉讼法#148). */
+static void withdraw_suit(struct filing_row *suit, struct docket_entry_draft *e)
 {
-    if (court_state_transition(&suit->state, BY_PLATFORM, COURT_WITHDRAWN) != GZ_OK) return;
+    if (court_filing_state_transition(&suit->state, BY_PLATFORM, COURT_WITHDRAWN) != GZ_OK) return;
     e->by = BY_PLATFORM;
-    e->code = court_state_name(suit->state);
+    e->code = court_filing_state_name(suit->state);
 }
 
-/* Returns the reason codes of the court's request. The request leaves the status when the state
- * changes, so its codes are saved in the docket entry, for comparing with the supplement. */
+/* Returns the reason codes of the court's request for a supplement. The request is removed from the
+ * status once the supplement arrives, so the caller saves the codes in the docket for a later
+ * comparison. */
 static json_t *supplement_reason_codes(const json_t *status)
 {
     json_t *codes = json_array();
@@ -254,155 +274,173 @@ static json_t *supplement_reason_codes(const json_t *status)
     return json_pack("{s:o}", "reasons", codes);
 }
 
-/* Names the plaintiff in the `appeal` entry, because each party appeals separately. */
-static enum gz_err name_appellant(const struct filing_intake *t, struct time now, json_t **out)
+/* Builds the extra fields of the `appeal` docket entry, which name the plaintiff as the appellant.
+ * Each party appeals separately. */
+static enum gz_err make_appellant_docket_fields(const struct filing_intake_context *t,
+                                                struct time now, json_t **out)
 {
     DEFER(filing_content_fini) struct filing_content line = {0};
-    const struct court_desk                          d = desk_of_intake(t, now);
-    TRY(current_filing_decode(&d, &t->f.about, &line));
+    const struct court_staff_context                 d = court_context_for_intake(t, now);
+    TRY(merged_filing_decode(&d, &t->checked.related_suit, &line));
     const struct filed_party *plaintiff = filing_content_first_party(&line, CASE_PLAINTIFF);
-    if (*out == NULL && plaintiff != NULL) *out = json_pack("{s:i}", "party", plaintiff->place);
+    if (*out == NULL && plaintiff != NULL) *out = json_pack("{s:i}", "party", plaintiff->position);
     return GZ_OK;
 }
 
 /* Applies a later filing that needs no ruling. It takes effect on receipt. */
-static enum gz_err apply_filing_without_ruling(struct filing_intake *t, struct time now,
-                                               json_t *status)
+static enum gz_err apply_filing_needing_no_ruling(struct filing_intake_context *t, struct time now,
+                                                  json_t *status)
 {
-    const struct court_desk   d = desk_of_intake(t, now);
-    const struct docket_draft cause = {.by = BY_PLATFORM, .at = now};
-    if (!filing_changes_suit(&t->filed)) return GZ_OK;
-    if (strcmp(t->filed.kind, "supplement") == 0) TRY(update_hashes_from_supplement(t));
-    if (strcmp(t->filed.kind, "amendment") != 0) return suit_evidence_add(status, t->f.evidence);
-    return suit_amendment_apply(&d, &t->filed, &cause, &t->f.about, status);
+    const struct court_staff_context d = court_context_for_intake(t, now);
+    const struct docket_entry_draft  cause = {.by = BY_PLATFORM, .at = now};
+    if (!filing_changes_suit(&t->row)) return GZ_OK;
+    if (strcmp(t->row.kind, "supplement") == 0) TRY(update_suit_hashes_from_supplement(t));
+    if (strcmp(t->row.kind, "amendment") != 0)
+        return suit_status_add_evidence_results(status, t->checked.evidence);
+    return suit_amendment_apply(&d, &t->row, &cause, &t->checked.related_suit, status);
 }
 
 /* Updates the suit that a later filing refers to. */
-static enum gz_err update_parent_suit(struct filing_intake *t, struct time now)
+static enum gz_err update_parent_suit(struct filing_intake_context *t, struct time now)
 {
-    struct filing_row        *suit = &t->f.about;
+    struct filing_row        *suit = &t->checked.related_suit;
     DEFER(json_unref) json_t *status = suit->id == 0 ? NULL : filing_status_load(suit);
-    const bool                is_supplement = bytes_eq(t->f.filing.kind, BYTES_LIT("supplement"));
+    const bool is_supplement = bytes_eq(t->checked.filing.kind, BYTES_LIT("supplement"));
     DEFER(json_unref) json_t *more = NULL;
     if (suit->id == 0) return GZ_OK;
     if (status == NULL) return GZ_CORRUPT;
-    struct docket_draft e = {
-        .by = BY_FILER, .code = t->filed.kind, .at = now, .text = t->filed.reference};
-    TRY(apply_filing_without_ruling(t, now, status));
-    if (strcmp(t->filed.kind, "appeal") == 0) TRY(name_appellant(t, now, &more));
-    if (t->f.filing.responses_n > 0) more = plaintiff_responses_docket_fields(&t->f.filing);
-    e.more = more;
-    /* Check the state too: if this supplement is resubmitted after a restore, the court's request
-     * may have been lost. */
+    struct docket_entry_draft e = {
+        .by = BY_FILER, .code = t->row.kind, .at = now, .text = t->row.reference};
+    TRY(apply_filing_needing_no_ruling(t, now, status));
+    if (strcmp(t->row.kind, "appeal") == 0) TRY(make_appellant_docket_fields(t, now, &more));
+    if (t->checked.filing.responses_n > 0)
+        more = plaintiff_responses_docket_fields_json(&t->checked.filing);
+    e.extra_fields = more;
+    /* A supplement can arrive although the suit awaits none: a restore from backup may have lost
+     * the court's request, and the filer then resubmits his supplement. */
     if (is_supplement && suit->state == COURT_SUPPLEMENT_DUE) {
-        TRY(court_state_transition(&suit->state, BY_PLATFORM, COURT_RECEIVED));
-        suit->accept_by = review_deadline_of(now);
-        e.more = more = supplement_reason_codes(status);
+        TRY(court_filing_state_transition(&suit->state, BY_PLATFORM, COURT_RECEIVED));
+        suit->review_deadline_day = review_deadline_of(now);
+        e.extra_fields = more = supplement_reason_codes(status);
         e.by = BY_PLATFORM;
-        e.code = court_state_name(suit->state);
+        e.code = court_filing_state_name(suit->state);
     }
-    const bool is_withdrawn = bytes_eq(t->f.filing.kind, BYTES_LIT("withdrawal"));
-    if (is_withdrawn && t->filed.state == COURT_ACCEPTED) withdraw_suit(suit, &e);
-    TRY(filing_status_change(suit, status, &e));
-    TRY(filing_row_set(t->b->db, suit));
-    return status_webhook_queue_now(t->b->db, suit, now);
+    const bool is_withdrawn = bytes_eq(t->checked.filing.kind, BYTES_LIT("withdrawal"));
+    if (is_withdrawn && t->row.state == COURT_ACCEPTED) withdraw_suit(suit, &e);
+    TRY(filing_status_apply_change(suit, status, &e));
+    TRY(filing_row_update(t->batch->db, suit));
+    return status_webhook_queue_now(t->batch->db, suit, now);
 }
 
-static enum gz_err store_new_filing(struct filing_intake *t, struct time now)
+static enum gz_err store_new_filing(struct filing_intake_context *t, struct time now)
 {
     DEFER(buf_fini) struct buf receipt = {0}, sealed = {0};
-    const struct court        *c = t->b->court;
-    if (has_earlier_receipt(t)) TRY(buf_add(&receipt, buf_bytes(&t->held.receipt)));
-    else TRY(court_receipt_make(c, &t->filed, t->b->organisation, &receipt));
-    /* The receipt names the court that the filer gave, but the court that now has the suit decides
-     * the request. */
-    if (t->filed.about_id != 0 && t->filed.state == COURT_RECEIVED)
-        memcpy(t->filed.court, t->f.about.court, sizeof t->filed.court);
+    const struct court        *c = t->batch->court;
+    if (has_receipt_from_before_restore(t))
+        TRY(buf_add(&receipt, buf_bytes(&t->filer_status_copy.receipt)));
+    else TRY(court_receipt_create_signed(c, &t->row, t->batch->organisation, &receipt));
+    /* A request in a suit goes to the court that now handles the suit. After a transfer, this may
+     * differ from the court that the filer addressed, which the receipt names. */
+    if (t->row.parent_filing_id != 0 && t->row.state == COURT_RECEIVED)
+        memcpy(t->row.court, t->checked.related_suit.court, sizeof t->row.court);
     DEFER(json_unref)
-    json_t *status = filing_status_new(&t->filed, buf_bytes(&receipt), json_incref(t->f.evidence));
-    const struct checked_evidence evidence = {t->f.evidence, buf_bytes(&t->f.report)};
-    char                          when[TIME_TEXT_SIZE];
-    struct docket_draft           e = {
-                  .by = BY_PLATFORM, .code = court_state_name(t->filed.state), .at = now};
-    if (has_earlier_receipt(t)) e.when = time_encode(t->held.received_at, BEIJING_MINUTES, when);
+    json_t *status =
+        filing_status_new(&t->row, buf_bytes(&receipt), json_incref(t->checked.evidence));
+    const struct evidence_results_with_report evidence = {t->checked.evidence,
+                                                          buf_bytes(&t->checked.report)};
+    char                                      when[TIME_TEXT_SIZE];
+    struct docket_entry_draft                 e = {
+                        .by = BY_PLATFORM,
+                        .code = court_filing_state_name(t->row.state),
+                        .at = now,
+    };
+    if (has_receipt_from_before_restore(t))
+        e.when = time_encode(t->filer_status_copy.received_at, BEIJING_MINUTES, when);
     if (status == NULL) return GZ_MEMORY;
-    TRY(filing_status_change(&t->filed, status, &e));
-    TRY(vault_seal(&t->b->filer->key, bytes_str(t->filed.receipt_id), t->f.line, &sealed));
-    TRY(filing_row_add(t->b->db, &t->filed, buf_bytes(&sealed)));
-    audit_note_filing(t->filed.reference, t->filed.id);
-    TRY(store_upload_links_and_hashes(t));
-    if (t->filed.about_id != 0)
-        TRY(follow_up_queue_put(
-            t->b->db, &(struct queued_follow_up_filing){t->filed.id, .next_ms = time_to_ms(now)}));
-    TRY(court_receipt_record(c, t->b->db, &t->filed, t->filed.receipt_id,
-                             court_original_of_receipt(buf_bytes(&receipt))));
-    TRY(verification_report_store(c, t->b->db, t->b->filer, &evidence, &t->filed, status));
-    return status_webhook_queue_now(t->b->db, &t->filed, now);
+    TRY(filing_status_apply_change(&t->row, status, &e));
+    TRY(vault_seal(&t->batch->filer->encryption_key, bytes_str(t->row.receipt_id), t->checked.json,
+                   &sealed));
+    TRY(filing_row_add(t->batch->db, &t->row, buf_bytes(&sealed)));
+    audit_note_add_filing(t->row.reference, t->row.id);
+    TRY(link_uploads_and_store_suit_hashes(t));
+    if (t->row.parent_filing_id != 0)
+        TRY(follow_up_queue_put(t->batch->db, &(struct queued_follow_up_filing){
+                                                  t->row.id, .next_ms = time_to_ms(now)}));
+    TRY(court_receipt_put_on_chain(c, t->batch->db, &t->row, t->row.receipt_id,
+                                   court_attachment_of_receipt(buf_bytes(&receipt))));
+    TRY(verification_report_store(c, t->batch->db, t->batch->filer, &evidence, &t->row, status));
+    return status_webhook_queue_now(t->batch->db, &t->row, now);
 }
 
 /* Stores the filing. Some checks are repeated inside the transaction, because a concurrent request
  * may have submitted the same line or a duplicate suit. */
-static enum gz_err receive_filing_in_transaction(struct filing_intake *t)
+static enum gz_err receive_filing_in_transaction(struct filing_intake_context *t)
 {
     DEFER(db_rollback) struct db *open = NULL;
     const struct time             now = clock_now();
-    TRY(db_begin_early(t->b->db));
-    open = t->b->db;
-    TRY(find_repeated_filing(t));
-    if (t->result != NULL) return GZ_OK;
-    TRY(filing_check_again(t->b, &t->f));
-    if (has_earlier_receipt(t)) filing_defects_filter(&t->f.defects, still_blocks_filing);
-    if (t->f.defects.hindering_n > 0) return GZ_OK;
+    TRY(db_begin_early(t->batch->db));
+    open = t->batch->db;
+    TRY(find_filing_with_same_reference(t));
+    if (t->result_code != NULL) return GZ_OK;
+    TRY(filing_recheck_parent_and_duplicates(t->batch, &t->checked));
+    if (has_receipt_from_before_restore(t))
+        filing_errors_filter(&t->checked.defects, error_applies_to_resubmission);
+    if (t->checked.defects.blocking_receipt_n > 0) return GZ_OK;
     fill_new_filing_row(t, now);
     TRY(store_new_filing(t, now));
     TRY(update_parent_suit(t, now));
-    TRY(suit_request_replace_settlement(t->b->db, &t->filed, now));
+    TRY(withdraw_older_settlement_requests(t->batch->db, &t->row, now));
     TRY(queue_steps_lost_in_restore(t));
-    if (has_earlier_receipt(t)) TRY(recovered_record_count_add(t->b->db, 1));
+    if (has_receipt_from_before_restore(t)) TRY(recovered_record_count_add(t->batch->db, 1));
     open = NULL;
-    TRY(db_commit(t->b->db));
-    t->result = "received";
+    TRY(db_commit(t->batch->db));
+    t->result_code = "received";
     return GZ_OK;
 }
 
-/* --- processing lines ------------------------------------------------------------------------- */
+/* --- processing a batch, one filing per line -------------------------------------------------- */
 
-static enum gz_err take_line(struct filing_intake *t, struct bytes line, enum filing_mode mode)
+static enum gz_err validate_and_receive_filing(struct filing_intake_context *t, struct bytes line,
+                                               enum filing_mode mode)
 {
-    TRY(filing_parse_line(line, &t->f));
-    if (has_reference(t)) TRY(find_uploaded_status_copy(t));
-    if (has_reference(t)) TRY(find_repeated_filing(t));
-    if (t->result != NULL) return mode == FILING_SUBMIT ? compare_known(t) : GZ_OK;
-    TRY(filing_check(t->b, &t->f));
+    TRY(filing_parse_submitted_json(line, &t->checked));
+    if (filing_has_reference(t)) TRY(find_uploaded_status_copy(t));
+    if (filing_has_reference(t)) TRY(find_filing_with_same_reference(t));
+    if (t->result_code != NULL)
+        return mode == FILING_SUBMIT ? queue_lost_steps_of_resubmission(t) : GZ_OK;
+    TRY(filing_validate_submission(t->batch, &t->checked));
     TRY(check_settlement_plan(t));
-    if (has_earlier_receipt(t)) filing_defects_filter(&t->f.defects, still_blocks_filing);
-    if (t->f.defects.hindering_n == 0 && mode == FILING_SUBMIT)
+    if (has_receipt_from_before_restore(t))
+        filing_errors_filter(&t->checked.defects, error_applies_to_resubmission);
+    if (t->checked.defects.blocking_receipt_n == 0 && mode == FILING_SUBMIT)
         TRY(receive_filing_in_transaction(t));
-    if (t->result != NULL) return GZ_OK;
-    t->result = t->f.defects.hindering_n > 0 ? "defects" : "ready";
-    if (t->f.defects.hindering_n > 0) return GZ_OK;
-    TRY(buf_add(&t->b->ready, t->f.filing.reference));
-    return buf_add_byte(&t->b->ready, '\n');
+    if (t->result_code != NULL) return GZ_OK;
+    t->result_code = t->checked.defects.blocking_receipt_n > 0 ? "defects" : "ready";
+    if (t->checked.defects.blocking_receipt_n > 0) return GZ_OK;
+    TRY(buf_add(&t->batch->valid_references, t->checked.filing.reference));
+    return buf_add_byte(&t->batch->valid_references, '\n');
 }
 
 /* A line that fails with an internal error is reported as "busy". Nothing of it is stored, so it
  * can be sent again unchanged. */
-static enum gz_err process_filing_line(struct filing_batch *b, struct bytes line, size_t number,
-                                       enum filing_mode mode, int64_t until_ms, json_t *results)
+static enum gz_err process_filing_line(struct filing_check_context *b, struct bytes line,
+                                       size_t number, enum filing_mode mode, int64_t until_ms,
+                                       json_t *results)
 {
-    DEFER(filing_intake_fini) struct filing_intake t = {.b = b};
-    enum gz_err e = clock_monotonic_ms() < until_ms ? take_line(&t, line, mode) : GZ_BUSY;
+    DEFER(filing_intake_context_fini) struct filing_intake_context t = {.batch = b};
+    enum gz_err                                                    e =
+        clock_monotonic_ms() < until_ms ? validate_and_receive_filing(&t, line, mode) : GZ_BUSY;
     if (e != GZ_OK) {
         if (e != GZ_BUSY) log_line(LOG_ERROR, "court", "a line was not taken: %s", err_name(e));
-        t.result = "busy";
-        t.f.defects = (struct filing_defects){0};
-        filing_row_fini(&t.filed);
+        t.result_code = "busy";
+        t.checked.defects = (struct filing_validation_errors){0};
+        filing_row_fini(&t.row);
     }
-    return add_result(&t, number, mode, results);
+    return add_filing_result_to_response(&t, number, mode, results);
 }
 
-static enum gz_err take_lines(struct filing_batch *b, struct bytes lines, enum filing_mode mode,
-                              int64_t until_ms, struct buf *out)
+static enum gz_err process_filing_lines(struct filing_check_context *b, struct bytes lines,
+                                        enum filing_mode mode, int64_t deadline_ms, struct buf *out)
 {
     DEFER(json_unref) json_t *results = json_array();
     struct bytes              line;
@@ -412,19 +450,19 @@ static enum gz_err take_lines(struct filing_batch *b, struct bytes lines, enum f
             line = lines; /* the last line may lack its newline */
             lines.n = 0;
         }
-        TRY(process_filing_line(b, line, ++number, mode, until_ms, results));
+        TRY(process_filing_line(b, line, ++number, mode, deadline_ms, results));
     }
     TRY(db_sync(b->db));
-    DEFER(free_owned) char *text = json_dumps(results, JSON_COMPACT);
+    DEFER(free_pointer_at) char *text = json_dumps(results, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;
     return buf_add_all(out, "{\"results\":", text, "}");
 }
 
-enum gz_err filings_receive_batch(struct filing_batch *b, struct bytes lines, enum filing_mode mode,
-                                  int64_t until_ms, struct buf *out)
+enum gz_err filings_receive_batch(struct filing_check_context *b, struct bytes lines,
+                                  enum filing_mode mode, int64_t until_ms, struct buf *out)
 {
     ++*b->court->batches;
-    const enum gz_err e = take_lines(b, lines, mode, until_ms, out);
+    const enum gz_err e = process_filing_lines(b, lines, mode, until_ms, out);
     --*b->court->batches;
     return e;
 }

@@ -3,10 +3,10 @@
  * records of the loan, and the defendants' exhibits that the reader may open, both verified at the
  * time of printing. */
 #pragma once
-#include "app/court/party/shared_papers.h"
+#include "app/court/party/defendant_document_sharing.h"
 
 #define REPORT_PDF_MISSING "该申请未附证据，没有核验报告"
 
 /* Appends the PDF/A. GZ_MISSING: the filing has no evidence. */
-enum gz_err verification_report_pdf(const struct party_case *c, struct paper_reader reader,
-                                    struct buf *out);
+enum gz_err verification_report_pdf(const struct case_with_defendants *c,
+                                    struct paper_reader reader, struct buf *out);

@@ -1,6 +1,6 @@
 app_sources += files(
-  'verified_entries.c',
-  'loan_records.c',
-  'saved_certificate.c',
-  'receive_records_zip.c',
+  'verified_loan_log_entries.c',
+  'sued_loan_records.c',
+  'defendant_saved_certificate.c',
+  'receive_loan_records_zip.c',
 )

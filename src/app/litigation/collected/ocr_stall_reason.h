@@ -13,4 +13,5 @@ void ocr_stall_reason_fini(struct ocr_stall_reason *h); /* call after the last u
 /* Sets the reason. An empty `why` means that OCR is running again. */
 void ocr_stall_reason_set(struct ocr_stall_reason *h, struct bytes why);
 enum gz_err ocr_stall_reason_get(struct ocr_stall_reason *h,
-                                 struct buf              *why); /* appends the reason */
+                                 /* Appends to `why` the reason why OCR is stalled. */
+                                 struct buf              *why);

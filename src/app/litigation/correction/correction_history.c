@@ -2,20 +2,20 @@
 
 #include <string.h>
 
-#include "app/litigation/correction/correction_form.h"
-#include "app/litigation/suit/cited_records.h"
-#include "app/loan/party_kind.h"
+#include "app/litigation/correction/suit_correction_forms.h"
+#include "app/litigation/suit/records_cited_by_exhibit.h"
+#include "app/loan/party_classification.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
-#include "host/json_object_of.h"
+#include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
 #include "store/evidence/record.h"
-#include "store/people/account.h"
+#include "store/people/user_account.h"
 
-/* --- corrections of records ------------------------------------------------------------------- */
+/* --- listing corrections of evidence records -------------------------------------------------- */
 
-static bool is_shown_in_suit(const struct voucher_record *r)
+static bool is_record_kind_used_in_suit(const struct voucher_record *r)
 {
     static const char *const kinds[] = {"loan.", "identity.check", "image.recognition", "case.scan",
                                         "case.collection"};
@@ -41,7 +41,7 @@ static struct bytes value_before_correction(const struct loan_facts     *f,
     return voucher_recorded(target, c->corrected_name);
 }
 
-static json_t *corrector_of(struct db *db, const struct voucher_record *c)
+static json_t *correction_author_name(struct db *db, const struct voucher_record *c)
 {
     const struct bytes system = voucher_recorded(c, BYTES_LIT("source_system"));
     struct account     by;
@@ -56,26 +56,29 @@ static json_t *corrected_party_fact_json(const struct loan_facts *f, const struc
                                          const struct voucher_record *party)
 {
     if (!bytes_eq(party->kind, BYTES_LIT("loan.party"))) return NULL;
-    const char              *kind = party_kind_of(f, party).kind;
-    const struct party_fact *fact = party_fact_by_record_field(kind, c->corrected_name);
-    const struct bytes       name = loan_fact(f, party, "name");
+    const char                          *kind = party_role_and_type_of(f, party).kind;
+    const struct correctable_party_fact *fact =
+        party_fact_find_by_record_field(kind, c->corrected_name);
+    const struct bytes name = loan_field_value(f, party, "name");
     if (fact == NULL) return NULL;
-    return json_pack(
-        "{s:s, s:s, s:o, s:o, s:s}", "topic", fact->topic, "row", complaint_row_of_party_kind(kind),
-        "name", json_sprintf("被告%.*s的%s", (int)name.n, (const char *)name.p, fact->label),
-        "party", json_of_bytes(party_id_or_credit_code(f, party)), "member", fact->member);
+    return json_pack("{s:s, s:s, s:o, s:o, s:s}", "topic", fact->history_category, "row",
+                     complaint_form_row_for_party_kind(kind), "name",
+                     json_sprintf("被告%.*s的%s", (int)name.n, (const char *)name.p, fact->label),
+                     "party", json_of_bytes(party_id_or_credit_code(f, party)), "member",
+                     fact->suit_field);
 }
 
-/* Appends the record correction c to the list, in the shape of a suit correction. */
-static enum gz_err add_record_correction(struct db *db, const struct loan_facts *f,
-                                         const struct voucher_record *c, json_t *list)
+/* Appends the correction `c` of an evidence record to the correction history, in the same JSON
+ * format as a correction of the suit. */
+static enum gz_err add_record_correction_to_history(struct db *db, const struct loan_facts *f,
+                                                    const struct voucher_record *c, json_t *list)
 {
     DEFER(record_fini) struct record whole = {0};
     const struct voucher_record     *target = loan_record_by_evidence_number(f, c->corrects);
     const struct bytes               label = label_of_corrected_field(c);
-    if (!is_shown_in_suit(target)) return GZ_OK;
+    if (!is_record_kind_used_in_suit(target)) return GZ_OK;
     TRY(record_get(db, c->id, &whole));
-    json_t *told = JSON_OBJECT_OF(
+    json_t *entry = JSON_OBJECT_OF(
         PUT("slot", json_sprintf("%.*s %.*s", (int)target->id.n, (const char *)target->id.p,
                                  (int)label.n, (const char *)label.p)),
         PUT("topic", "record"), PUT("row", ""),
@@ -83,25 +86,26 @@ static enum gz_err add_record_correction(struct db *db, const struct loan_facts 
             json_sprintf("%.*s记录的%.*s", (int)target->kind_label.n,
                          (const char *)target->kind_label.p, (int)label.n, (const char *)label.p)),
         PUT("before", value_before_correction(f, c, target)),
-        PUT("after", voucher_recorded(c, BYTES_LIT("value"))), PUT("by", corrector_of(db, c)),
-        PUT("at_ms", whole.received_ms), PUT("why", voucher_recorded(c, BYTES_LIT("reason"))));
+        PUT("after", voucher_recorded(c, BYTES_LIT("value"))),
+        PUT("by", correction_author_name(db, c)), PUT("at_ms", whole.received_ms),
+        PUT("why", voucher_recorded(c, BYTES_LIT("reason"))));
     DEFER(json_unref) json_t *place = corrected_party_fact_json(f, c, target);
-    if (place != NULL) (void)json_object_update(told, place);
-    return json_append(list, told);
+    if (place != NULL) (void)json_object_update(entry, place);
+    return json_append(list, entry);
 }
 
-/* --- rows ------------------------------------------------------------------------------------- */
+/* --- building the rows of the correction history ---------------------------------------------- */
 
-static int64_t time_of_correction(const json_t *told)
+static int64_t time_of_correction(const json_t *entry)
 {
-    return json_member_int(told, "at_ms");
+    return json_member_int(entry, "at_ms");
 }
 
-/* Inserts the history entry `told` in order of time. It replaces an earlier entry with the same
- * "slot" (subject), and keeps that entry's "before". */
-static enum gz_err merge_history_entry(json_t *list, json_t *told)
+/* Inserts a correction into the history, in order of time. It replaces an earlier correction of the
+ * same subject ("slot"), but keeps that one's old value ("before"). */
+static enum gz_err merge_correction_into_history(json_t *list, json_t *entry)
 {
-    DEFER(json_unref) json_t *own = json_copy(told);
+    DEFER(json_unref) json_t *own = json_copy(entry);
     const json_t             *other;
     size_t                    at;
     json_array_foreach(list, at, other) {
@@ -126,9 +130,11 @@ static bool is_file_removed_by_correction(const json_t *corrections, const json_
     return false;
 }
 
-/* Adds a row for each file that was uploaded with a guarantee or collateral. Such a file stays in
- * evidence even if the values are changed back and their row disappears. */
-static enum gz_err add_file_rows(const json_t *corrections, json_t *correction, json_t *list)
+/* Adds a history row for each file that was uploaded with a correction of a guarantee or
+ * collateral. The file stays in evidence even if that correction is undone and its own row
+ * disappears. */
+static enum gz_err add_uploaded_file_history_rows(const json_t *corrections, json_t *correction,
+                                                  json_t *list)
 {
     const char *topic = json_member_str(correction, "topic");
     if (strcmp(topic, "guarantee") != 0 && strcmp(topic, "security") != 0) return GZ_OK;
@@ -140,60 +146,61 @@ static enum gz_err add_file_rows(const json_t *corrections, json_t *correction, 
         json_t *shown =
             evidence_display_name(json_member_str(file, "kind"), json_member_str(file, "about"));
         if (shown == NULL) return GZ_MEMORY;
-        json_t *told = JSON_OBJECT_OF(
+        json_t *entry = JSON_OBJECT_OF(
             PUT("slot", json_member_as_const(file, "id")), PUT("topic", "evidence"), PUT("row", ""),
             PUT("name", json_sprintf("证据：%s", json_string_value(shown))), PUT("before", ""),
             PUT("after", "补充一个文件"), PUT_IF_ANY("by", json_member_as_const(correction, "by")),
             PUT_IF_ANY("why", json_member_as_const(correction, "why")),
             PUT_IF_ANY("at_ms", json_member_as_const(correction, "at_ms")));
-        TRY(json_append(list, told));
+        TRY(json_append(list, entry));
     }
     return GZ_OK;
 }
 
-static json_t *correction_history_row(const json_t *told)
+static json_t *correction_history_row_json(const json_t *entry)
 {
     static const char *const members[] = {"topic", "slot", "row", "name",  "before",
                                           "after", "by",   "why", "party", "member"};
-    const struct time        then = {.s = time_of_correction(told) / 1000};
+    const struct time        then = {.s = time_of_correction(entry) / 1000};
     char                     at[TIME_TEXT_SIZE];
     json_t                  *row = json_pack("{s:s}", "at", time_encode(then, BEIJING_MINUTES, at));
     for (size_t i = 0; i < COUNT_OF(members); i++)
-        (void)json_object_set(row, members[i], json_object_get(told, members[i]));
+        (void)json_object_set(row, members[i], json_object_get(entry, members[i]));
     return row;
 }
 
-enum gz_err correction_history(struct db *db, const struct loan_facts *f, const json_t *corrections,
-                               int64_t since_ms, json_t **rows)
+enum gz_err correction_history_list(struct db *db, const struct loan_facts *f,
+                                    const json_t *corrections, int64_t since_ms, json_t **rows)
 {
     DEFER(json_unref) json_t *all = json_array(), *folded = json_array(), *list = json_array();
-    json_t                   *told;
+    json_t                   *entry;
     size_t                    i;
     for (i = 0; f != NULL && i < f->rows.records_n; i++)
         if (f->rows.records[i].corrected_name.n > 0)
-            TRY(add_record_correction(db, f, &f->rows.records[i], all));
-    json_array_foreach(corrections, i, told) {
-        if (json_array_append(all, told) != 0) return GZ_MEMORY;
-        TRY(add_file_rows(corrections, told, all));
+            TRY(add_record_correction_to_history(db, f, &f->rows.records[i], all));
+    json_array_foreach(corrections, i, entry) {
+        if (json_array_append(all, entry) != 0) return GZ_MEMORY;
+        TRY(add_uploaded_file_history_rows(corrections, entry, all));
     }
-    json_array_foreach(all, i, told)
-        if (time_of_correction(told) > since_ms) TRY(merge_history_entry(folded, told));
-    json_array_foreach(folded, i, told) {
-        if (json_equal(json_object_get(told, "before"), json_object_get(told, "after"))) continue;
-        TRY(json_append(list, correction_history_row(told)));
+    json_array_foreach(all, i, entry)
+        if (time_of_correction(entry) > since_ms) TRY(merge_correction_into_history(folded, entry));
+    json_array_foreach(folded, i, entry) {
+        if (json_equal(json_object_get(entry, "before"), json_object_get(entry, "after"))) continue;
+        TRY(json_append(list, correction_history_row_json(entry)));
     }
     *rows = json_incref(list);
     return GZ_OK;
 }
 
-/* --- text and answers given when drafting ----------------------------------------------------- */
+/* --- listing what the drafter entered while drafting ------------------------------------------ */
 
-/* Completes the row with the fields of `common` and appends it. Takes ownership of `row`. */
+/* Adds the JSON fields of `common` that `row` lacks, and appends the row to the correction history
+ * `rows`. Takes ownership of `row`. */
 static enum gz_err add_drafter_input_row(const json_t *common, json_t *row, json_t *rows)
 {
-    DEFER(json_unref) json_t *told = row;
-    if (json_object_update_missing(told, (json_t *)(uintptr_t)common) != 0) return GZ_MEMORY;
-    return json_append(rows, correction_history_row(told));
+    DEFER(json_unref) json_t *entry = row;
+    if (json_object_update_missing(entry, (json_t *)(uintptr_t)common) != 0) return GZ_MEMORY;
+    return json_append(rows, correction_history_row_json(entry));
 }
 
 static bool has_row_for_member(const json_t *rows, const char *member)
@@ -203,23 +210,23 @@ static bool has_row_for_member(const json_t *rows, const char *member)
     return false;
 }
 
-enum gz_err correction_history_add_draft_input(const json_t *suit, const json_t *given,
-                                               const char *by, struct time now, json_t *rows)
+enum gz_err correction_history_add_drafter_input(const json_t *suit, const json_t *drafter_answers,
+                                                 const char *by, struct time now, json_t *rows)
 {
     static const struct form_field   lines = {.type = TYPED_LINES};
     DEFER(wiped_buf_fini) struct buf text = {0};
-    DEFER(json_unref) json_t        *rest = json_deep_copy(given);
+    DEFER(json_unref) json_t        *rest = json_deep_copy(drafter_answers);
     DEFER(json_unref)
     json_t *common =
         json_pack("{s:s, s:s, s:s, s:I, s:s}", "row", "", "before", "", "by", by, "at_ms",
                   (json_int_t)time_to_ms(now), "why", "来自起草时的填写或诉讼设置");
     for (const struct complaint_custom_section *p = own_parts; p < own_parts + OWN_PARTS; p++) {
-        const json_t *own = json_object_get(suit, p->member);
-        (void)json_object_del(rest, p->member);
-        if (json_array_size(own) == 0 || has_row_for_member(rows, p->member)) continue;
+        const json_t *own = json_object_get(suit, p->suit_field);
+        (void)json_object_del(rest, p->suit_field);
+        if (json_array_size(own) == 0 || has_row_for_member(rows, p->suit_field)) continue;
         TRY(add_drafter_input_row(common,
                                   json_pack("{s:s, s:s, s:o, s:o}", "topic", "own", "row",
-                                            complaint_custom_section_row(p, suit), "name",
+                                            complaint_form_row_of_custom_section(p, suit), "name",
                                             json_sprintf("“%s”的补充内容", p->name), "after",
                                             correction_field_display_text(&lines, own)),
                                   rows));

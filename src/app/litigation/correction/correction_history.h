@@ -3,18 +3,20 @@
 #pragma once
 #include <jansson.h>
 
-#include "app/loan/loan_facts.h"
+#include "app/loan/loan_facts_from_records.h"
 #include "base/time.h"
 
-/* Returns a new array of {"topic","slot","row","name","before","after","by","at","why"}, oldest
- * first, for the corrections received after since_ms. Corrections with the same slot have the same
- * subject and share one row; a subject that was changed back has no row. topic is one of: address
- * phone identity party guarantee security cost evidence own record. row is the complaint's row, or
- * "". A row about a defendant's fact also has "party" and "member" (suit_corrections.h). If f is
- * NULL, corrections of records are left out. */
-enum gz_err correction_history(struct db *db, const struct loan_facts *f, const json_t *corrections,
-                               int64_t since_ms, json_t **rows);
-/* Appends rows for what a draft contains without a correction: added sentences from the settings,
- * and the answers that the drafter gave (`given`, see compose_suit.h; may be NULL). */
-enum gz_err correction_history_add_draft_input(const json_t *suit, const json_t *given,
-                                               const char *by, struct time now, json_t *rows);
+/* Returns the corrections received after since_ms, oldest first, as a new array of
+ * {"topic","slot","row","name","before","after","by","at","why"}.
+ * - slot identifies the subject. Corrections of one subject share a row; if it was changed back,
+ * there is none.
+ * - topic is one of: address phone identity party guarantee security cost evidence own record.
+ * - row is the row of the complaint form, or "".
+ * A row about a defendant's fact also has "party" and "member" (suit_manual_edits.h). If f is NULL,
+ * corrections of evidence records are left out. */
+enum gz_err correction_history_list(struct db *db, const struct loan_facts *f,
+                                    const json_t *corrections, int64_t since_ms, json_t **rows);
+/* Appends history rows for what a draft contains although no correction added it: custom sentences
+ * from the settings, and `drafter_answers` (see compose_suit.h; may be NULL). */
+enum gz_err correction_history_add_drafter_input(const json_t *suit, const json_t *drafter_answers,
+                                                 const char *by, struct time now, json_t *rows);

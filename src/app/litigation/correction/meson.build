@@ -1,9 +1,9 @@
 app_sources += files(
   'correct_suit.c',
-  'correction_action.c',
-  'correction_form.c',
+  'suit_correction_builder.c',
+  'suit_correction_forms.c',
   'correction_history.c',
-  'next_draft.c',
-  'suit_changes.c',
-  'suit_difference.c',
+  'next_draft_preview.c',
+  'suit_changes_since_draft.c',
+  'loan_snapshot_diff.c',
 )

@@ -2,52 +2,54 @@
 
 #include <string.h>
 
-#include "app/litigation/history/judgment_money.h"
-#include "litigation/deadline/duty_deadlines.h"
+#include "app/litigation/history/money_received_for_suit.h"
+#include "litigation/deadline/procedural_deadlines.h"
 
 const char *enforcement_case_number(const struct loan_history *h, const char *suit)
 {
     const struct loan_event *newest = NULL;
-    POOL_EACH(e, h->measures)
+    POOL_EACH(e, h->enforcement_steps)
         if (e->kind == EVENT_ENFORCEMENT_NUMBERED && bytes_equal_c_string(e->suit, suit) &&
-            loan_event_day_number(e) >= loan_event_day_number(newest))
+            loan_event_days_since_1970(e) >= loan_event_days_since_1970(newest))
             newest = e;
-    return newest == NULL ? "" : event_name_as_c_string(newest->code);
+    return newest == NULL ? "" : loan_event_text_as_c_string(newest->code);
 }
 
 static const char *party_of_measure(const struct loan_history *h, const struct loan_event *e)
 {
-    const char *borrower = loan_history_borrower(h);
-    return e->party.n > 0 || borrower == NULL ? event_name_as_c_string(e->party) : borrower;
+    const char *borrower = loan_history_borrower_key(h);
+    return e->party.n > 0 || borrower == NULL ? loan_event_text_as_c_string(e->party) : borrower;
 }
 
-bool measure_is_lifted_by(const struct loan_history *h, const struct loan_event *taken,
-                          const struct loan_event *lifting)
+bool enforcement_measure_is_lifted_by(const struct loan_history *h,
+                                      const struct loan_event   *measure,
+                                      const struct loan_event   *lifting)
 {
-    return taken->kind == EVENT_MEASURE && lifting->kind == EVENT_MEASURE_LIFTED &&
-           taken->choice == lifting->choice && bytes_eq(taken->suit, lifting->suit) &&
-           loan_event_day_number(taken) <= loan_event_day_number(lifting) &&
-           strcmp(party_of_measure(h, taken), party_of_measure(h, lifting)) == 0 &&
-           (lifting->thing.n == 0 || bytes_eq(taken->thing, lifting->thing));
+    return measure->kind == EVENT_MEASURE && lifting->kind == EVENT_MEASURE_LIFTED &&
+           measure->choice == lifting->choice && bytes_eq(measure->suit, lifting->suit) &&
+           loan_event_days_since_1970(measure) <= loan_event_days_since_1970(lifting) &&
+           strcmp(party_of_measure(h, measure), party_of_measure(h, lifting)) == 0 &&
+           (lifting->asset.n == 0 || bytes_eq(measure->asset, lifting->asset));
 }
 
-bool freeze_secures_suit(const struct deadline *row, const char *suit)
+bool freeze_deadline_concerns_suit(const struct deadline *row, const char *suit)
 {
     return row->code == LAST_DAY_RENEW &&
-           (row->thing_suit[0] == 0 || strcmp(row->thing_suit, suit) == 0);
+           (row->asset_suit[0] == 0 || strcmp(row->asset_suit, suit) == 0);
 }
 
-/* --- the list of measures --------------------------------------------------------------------- */
+/* --- listing the enforcement measures --------------------------------------------------------- */
 
-struct measure_list_builder {
+struct enforcement_measure_list_builder {
     const struct loan_history      *h;
     const char                     *suit;
     int32_t                         day;
-    struct pool                    *pool;
+    struct memory_pool             *pool;
     struct enforcement_measure_rows list;
 };
 
-static void add_measure(struct measure_list_builder *x, struct enforcement_measure_row m)
+static void insert_enforcement_measure(struct enforcement_measure_list_builder *x,
+                                       struct enforcement_measure_row           m)
 {
     POOL_APPEND(x->pool, x->list, &m);
     if (x->pool->has_failed) return;
@@ -61,97 +63,107 @@ static void add_measure(struct measure_list_builder *x, struct enforcement_measu
 
 static const char *name_of_asset(const struct loan_history *h, struct bytes key)
 {
-    const char *name = loan_history_asset_name(h, event_name_as_c_string(key));
-    return key.n > 0 && name[0] != 0 ? name : event_name_as_c_string(key);
+    const char *name = loan_history_asset_name(h, loan_event_text_as_c_string(key));
+    return key.n > 0 && name[0] != 0 ? name : loan_event_text_as_c_string(key);
 }
 
-/* Returns the event of these kinds that comes next for the same asset, or NULL. */
+/* Returns the next event of one of these kinds that concerns the same asset as `freeze`, or
+ * NULL. */
 static const struct loan_event *find_next_asset_event(const struct loan_history *h,
                                                       const struct loan_event   *freeze,
                                                       uint64_t                   kinds)
 {
     POOL_EACH(e, h->events)
-        if (loan_event_kind_is_in(e, kinds) && bytes_eq(e->thing, freeze->thing) &&
-            (loan_event_day_number(e) > loan_event_day_number(freeze) ||
-             (loan_event_day_number(e) == loan_event_day_number(freeze) && e > freeze)))
+        if (loan_event_kind_is_in(e, kinds) && bytes_eq(e->asset, freeze->asset) &&
+            (loan_event_days_since_1970(e) > loan_event_days_since_1970(freeze) ||
+             (loan_event_days_since_1970(e) == loan_event_days_since_1970(freeze) && e > freeze)))
             return e;
     return NULL;
 }
 
 /* Adds a freeze to the list of enforcement measures. A freeze that was renewed is skipped, so that
  * only its last renewal is listed. */
-static void add_freeze(struct measure_list_builder *x, const struct loan_event *e)
+static void add_freeze_measure(struct enforcement_measure_list_builder *x,
+                               const struct loan_event                 *e)
 {
     if (find_next_asset_event(x->h, e, ON(PRESERVED)) != NULL) return;
     struct date until = e->until;
     if (until.year == 0)
-        until = date_of_days(freeze_statutory_end(loan_event_day_number(e), e->choice));
+        until =
+            date_of_days(asset_freeze_statutory_end_day(loan_event_days_since_1970(e), e->choice));
     const bool is_over = days_since_1970_or_zero(until) < x->day;
-    add_measure(x, (struct enforcement_measure_row){
-                       e->choice == FROZEN_DEPOSIT ? "冻结" : "查封", "",
-                       name_of_asset(x->h, e->thing), e->on, until, "",
-                       is_over || find_next_asset_event(x->h, e, ON(RELEASED)) != NULL});
+    insert_enforcement_measure(
+        x, (struct enforcement_measure_row){
+               e->choice == FROZEN_DEPOSIT ? "冻结" : "查封", "", name_of_asset(x->h, e->asset),
+               e->on, until, "", is_over || find_next_asset_event(x->h, e, ON(RELEASED)) != NULL});
 }
 
-static void add_entered_measure(struct measure_list_builder *x, const struct loan_event *e)
+static void add_manually_entered_measure(struct enforcement_measure_list_builder *x,
+                                         const struct loan_event                 *e)
 {
 #define MEASURE_LABEL(constant, code, words) [MEASURE_##constant] = (words),
     static const char *const labels[EVENT_CHOICES] = {ENFORCEMENT_MEASURES(MEASURE_LABEL)};
 #undef MEASURE_LABEL
-    /* A measure without a label was entered by a later release, and is skipped. */
+    /* Skip a kind of measure that this version does not know; a newer version has stored it. */
     if (labels[e->choice] == NULL) return;
     const bool  is_personal = e->choice >= MEASURE_SPENDING && e->choice <= MEASURE_DETENTION;
-    const char *party = is_personal ? party_of_measure(x->h, e) : event_name_as_c_string(e->party);
+    const char *party =
+        is_personal ? party_of_measure(x->h, e) : loan_event_text_as_c_string(e->party);
     struct enforcement_measure_row m = {labels[e->choice],
                                         loan_history_party_by_key(x->h, party)->label,
-                                        name_of_asset(x->h, e->thing),
+                                        name_of_asset(x->h, e->asset),
                                         e->on,
                                         e->until,
                                         e->choice == MEASURE_AUCTION ? "日" : "期限届满",
                                         e->until.year != 0 &&
                                             days_since_1970_or_zero(e->until) < x->day};
-    POOL_EACH(other, x->h->measures) m.has_ended |= measure_is_lifted_by(x->h, e, other);
-    add_measure(x, m);
+    POOL_EACH(other, x->h->enforcement_steps)
+        m.has_ended |= enforcement_measure_is_lifted_by(x->h, e, other);
+    insert_enforcement_measure(x, m);
 }
 
-/* Adds a measure for money that came from seized assets, unless staff have entered a measure for
- * that day. The record of the money gives the day of the seizure or auction, but not which of the
- * two it was. */
-static void add_seizure(struct measure_list_builder *x, struct date on)
+/* Adds an enforcement measure for money that came from seized assets, unless staff have entered a
+ * measure for that day. It is labelled "seizure or sale", because the payment's record does not say
+ * which it was. */
+static void add_seizure_proceeds_as_measure(struct enforcement_measure_list_builder *x,
+                                            struct date                              on)
 {
-    POOL_EACH(e, x->h->measures)
+    POOL_EACH(e, x->h->enforcement_steps)
         if (e->kind == EVENT_MEASURE && bytes_equal_c_string(e->suit, x->suit) &&
             e->choice >= MEASURE_TRANSFER && e->choice <= MEASURE_SALE &&
-            (loan_event_day_number(e) == days_since_1970_or_zero(on) ||
+            (loan_event_days_since_1970(e) == days_since_1970_or_zero(on) ||
              days_since_1970_or_zero(e->until) == days_since_1970_or_zero(on)))
             return;
-    add_measure(x, (struct enforcement_measure_row){"扣划或变价", "", "", on, .until_words = ""});
+    insert_enforcement_measure(
+        x, (struct enforcement_measure_row){"扣划或变价", "", "", on, .until_text = ""});
 }
 
-static void add_closing_for_lack_of_assets(struct measure_list_builder *x,
-                                           const struct loan_event     *end)
+static void add_closing_for_lack_of_assets(struct enforcement_measure_list_builder *x,
+                                           const struct loan_event                 *end)
 {
-    struct enforcement_measure_row m = {"终结本次执行", "", "", end->on, .until_words = ""};
+    struct enforcement_measure_row m = {"终结本次执行", "", "", end->on, .until_text = ""};
     POOL_EACH(e, x->h->events)
         m.has_ended |= e->kind == EVENT_ENFORCEMENT && bytes_equal_c_string(e->suit, x->suit) &&
-                       loan_event_day_number(e) > loan_event_day_number(end);
-    add_measure(x, m);
+                       loan_event_days_since_1970(e) > loan_event_days_since_1970(end);
+    insert_enforcement_measure(x, m);
 }
 
-struct enforcement_measure_rows enforcement_measures(const struct loan_history *h, const char *suit,
-                                                     struct date day, struct pool *pool)
+struct enforcement_measure_rows enforcement_measures_list(const struct loan_history *h,
+                                                          const char *suit, struct date day,
+                                                          struct memory_pool *pool)
 {
-    struct measure_list_builder x = {h, suit, days_since_1970_or_zero(day), .pool = pool};
+    struct enforcement_measure_list_builder x = {h, suit, days_since_1970_or_zero(day),
+                                                 .pool = pool};
     POOL_EACH(e, h->events) {
         if (e->suit.n > 0 && !bytes_equal_c_string(e->suit, suit)) continue;
-        if (e->kind == EVENT_PRESERVED) add_freeze(&x, e);
-        if (e->kind == EVENT_ENFORCEMENT_ENDED && e->choice == HOW_NONE)
+        if (e->kind == EVENT_PRESERVED) add_freeze_measure(&x, e);
+        if (e->kind == EVENT_ENFORCEMENT_ENDED && e->choice == ENFORCEMENT_END_NO_ASSETS)
             add_closing_for_lack_of_assets(&x, e);
     }
-    POOL_EACH(e, h->measures)
+    POOL_EACH(e, h->enforcement_steps)
         if (e->kind == EVENT_MEASURE && bytes_equal_c_string(e->suit, suit))
-            add_entered_measure(&x, e);
-    POOL_EACH(m, loan_history_suit(h, suit)->came_in)
-        if (m->seized_on.year != 0) add_seizure(&x, m->seized_on);
+            add_manually_entered_measure(&x, e);
+    POOL_EACH(m, loan_history_suit_by_reference(h, suit)->received_payments)
+        if (m->seized_on.year != 0) add_seizure_proceeds_as_measure(&x, m->seized_on);
     return x.list;
 }

@@ -5,9 +5,9 @@
 #include "app/litigation/history/suit_progress.h"
 #include "base/wiped_buf.h"
 
-static const struct deadline_wording overpaid_words = {
-    "refund", "多缴诉讼费的退费期限", .todo = "申请退还多缴的诉讼费，提交收款账户",
-    .loss = "催促法院退费", .law = "交纳办法16, 21, 53（参照）"};
+static const struct deadline_wording overpaid_wording = {
+    "refund", "多缴诉讼费的退费期限", .required_action = "申请退还多缴的诉讼费，提交收款账户",
+    .consequence = "催促法院退费", .legal_source = "交纳办法16, 21, 53（参照）"};
 
 static struct date later_date(struct date a, struct date b)
 {
@@ -21,27 +21,28 @@ static enum gz_err find_suit_end_date(const struct loan_history *h, const char *
 {
     DEFER(wiped_buf_fini) struct buf memory = {0};
     struct judgment_effective_dates  force;
-    *out = loan_event_date(suit_progress_ending_event(h, suit));
+    *out = loan_event_date(suit_event_ending_without_judgment(h, suit));
     if (out->year != 0 ||
-        suit_progress_last_event(h, suit, ON(DECISION_SERVED) | ON(FINAL_SERVED) | ON(EFFECTIVE)) ==
+        suit_last_event_of_kinds(h, suit, ON(DECISION_SERVED) | ON(FINAL_SERVED) | ON(EFFECTIVE)) ==
             NULL)
         return GZ_OK;
     TRY(judgment_effective_dates_of(&(struct deadline_query){day, &h->events, NULL, suit}, &memory,
                                     &force));
-    if (days_since_1970_or_zero(force.on) <= days_since_1970_or_zero(day)) *out = force.on;
+    if (days_since_1970_or_zero(force.effective_on) <= days_since_1970_or_zero(day))
+        *out = force.effective_on;
     return GZ_OK;
 }
 
 static struct deadline make_refund_deadline(const char *suit, struct date from, struct date day)
 {
-    const struct working_day last = deadline_date_from_start(LAST_DAY_REFUND, from);
-    struct deadline          row = deadline_blank;
+    const struct working_day_date last = deadline_of_duty_started_on(LAST_DAY_REFUND, from);
+    struct deadline               row = deadline_blank;
     row.code = LAST_DAY_REFUND;
-    row.words = deadline_wording(row.code);
+    row.wording = deadline_wording(row.code);
     row.who = DEADLINE_OF_COURT;
     row.state = days_since_1970_or_zero(day) <= days_since_1970_or_zero(last.date)
                     ? DEADLINE_RUNNING
-                    : DEADLINE_OVER;
+                    : DEADLINE_EXPIRED;
     row.suit = suit;
     row.from = from;
     row.last = row.latest = last.date;
@@ -49,14 +50,14 @@ static struct deadline make_refund_deadline(const char *suit, struct date from, 
     return row;
 }
 
-/* Inserts the row in date order. Returns false and adds nothing if the refund has arrived or was
- * waived, or if its period has not begun. */
+/* Inserts a fee refund's deadline in date order. Returns false and adds nothing if the refund has
+ * arrived or was waived, or if its period has not begun. */
 static bool add_pending_refund_deadline(const struct loan_history *h, struct deadline row,
                                         struct date day, struct deadline_rows *rows)
 {
     const int32_t from = days_since_1970_or_zero(row.from);
     if (from > days_since_1970_or_zero(day) ||
-        from <= loan_event_day_number(suit_progress_last_event(h, row.suit, ON(REFUNDED))))
+        from <= loan_event_days_since_1970(suit_last_event_of_kinds(h, row.suit, ON(REFUNDED))))
         return false;
     POOL_EACH(e, h->events)
         if (e->kind == EVENT_WAIVED && deadline_matches_event_in_period(&row, e)) return false;
@@ -72,26 +73,27 @@ static bool add_pending_refund_deadline(const struct loan_history *h, struct dea
 
 /* The court's status does not say when the court lowered a fee or received too much, so the refund
  * period counts from the payment, or else from the suit's acceptance. */
-static void add_overpayment(const struct loan_history *h, const struct history_suit *suit,
-                            struct date paid_on, struct date day, struct deadline_rows *rows)
+static void add_overpayment_refund_deadline(const struct loan_history    *h,
+                                            const struct suit_in_history *suit, struct date paid_on,
+                                            struct date day, struct deadline_rows *rows)
 {
     const struct date accepted_on =
-        loan_event_date(suit_progress_last_event(h, suit->reference, ON(FILED) | ON(ACCEPTED)));
+        loan_event_date(suit_last_event_of_kinds(h, suit->reference, ON(FILED) | ON(ACCEPTED)));
     const struct date from = later_date(paid_on, suit->fee_entered.extra_on);
     if (from.year == 0 && accepted_on.year == 0) return;
     struct deadline row =
         make_refund_deadline(suit->reference, from.year != 0 ? from : accepted_on, day);
-    row.words = &overpaid_words;
+    row.wording = &overpaid_wording;
     row.is_overpaid = true;
     (void)add_pending_refund_deadline(h, row, day, rows);
 }
 
-static enum gz_err update_suit_refund_deadline(const struct loan_history *h,
-                                               const struct history_suit *suit, struct date day,
+static enum gz_err update_suit_refund_deadline(const struct loan_history    *h,
+                                               const struct suit_in_history *suit, struct date day,
                                                struct deadline_rows *rows)
 {
-    const struct paid_fee paid = paid_fee_of(h, suit);
-    struct date           closed_on;
+    const struct paid_court_fee paid = paid_court_fee_of_suit(h, suit);
+    struct date                 closed_on;
     if (!paid.is_paid) return GZ_OK;
     TRY(find_suit_end_date(h, suit->reference, day, &closed_on));
     const struct deadline *counted = deadline_rows_find(rows, LAST_DAY_REFUND, suit->reference);
@@ -100,11 +102,12 @@ static enum gz_err update_suit_refund_deadline(const struct loan_history *h,
         const size_t at = (size_t)(counted - rows->all);
         memmove(&rows->all[at], &rows->all[at + 1], (--rows->n - at) * sizeof *counted);
     }
-    const struct date from = later_date(closed_on, paid.on);
+    const struct date from = later_date(closed_on, paid.first_paid_on);
     if (closed_on.year != 0 &&
         add_pending_refund_deadline(h, make_refund_deadline(suit->reference, from, day), day, rows))
         return GZ_OK;
-    if (paid.surplus_open > 0) add_overpayment(h, suit, paid.on, day, rows);
+    if (paid.unrefunded > 0)
+        add_overpayment_refund_deadline(h, suit, paid.first_paid_on, day, rows);
     return GZ_OK;
 }
 

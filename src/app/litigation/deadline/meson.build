@@ -1,10 +1,10 @@
 app_sources += files(
-  'new_business_stop.c',
-  'check_entered_event.c',
-  'deadline_rows.c',
+  'new_business_suspension.c',
+  'validate_manual_event.c',
+  'calculate_deadline_rows.c',
   'enforcement_progress.c',
-  'enter_event.c',
+  'enter_deadline_event.c',
   'loan_deadlines.c',
   'fee_refund_deadlines.c',
-  'expiry_screening.c',
+  'screen_expired_rights.c',
 )

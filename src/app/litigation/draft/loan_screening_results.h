@@ -1,8 +1,8 @@
-/* Adds the results of checking a loan's records (litigation/loan/loan.h) to its suit's screening
- * results. */
+/* Adds the results of checking a loan's records (litigation/loan/loan_claim.h) to its suit's
+ * screening results. */
 #pragma once
 #include "app/litigation/screening_results.h"
-#include "app/loan/loan_claim.h"
+#include "app/loan/loan_claim_calculation.h"
 
 /* Adds the problems found in the loan's records to the suit's screening results. Each result also
  * has `records` (evidence numbers), and `note` if it concerns one loan note. If `suit` is not NULL,
@@ -11,5 +11,5 @@ enum gz_err loan_screening_results_add(const struct loan_claim *c, const json_t 
                                        struct screening_results *f);
 /* Sets the suit's field "books" if an officer has decided to sue although the bank's books differ
  * from the claim. The court then sees the books' figures and the officer's reason. */
-enum gz_err suit_set_book_differences(const struct loan_claim *c, const struct screening_results *f,
-                                      json_t *suit);
+enum gz_err suit_set_balance_discrepancies(const struct loan_claim        *c,
+                                           const struct screening_results *f, json_t *suit);

@@ -2,28 +2,28 @@
 
 #include "document/signature/pdf_signature.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
-#include "litigation/screening_rule.h"
+#include "host/json_type_conversions.h"
+#include "litigation/prefiling_screening_rules.h"
 
-static unsigned rule_inputs_of_loan_notes(const struct screened_loan *s)
+static unsigned available_loan_note_input_bits(const struct screened_loan *s)
 {
     unsigned basis = s->claim.notes_n > 0 ? BASIS_BALANCES : 0;
-    for (size_t i = 0; i < s->claim.counted.notes_n; i++) {
-        const struct loan_note *n = &s->claim.counted.notes[i];
+    for (size_t i = 0; i < s->claim.calculation.notes_n; i++) {
+        const struct loan_note *n = &s->claim.calculation.notes[i];
         if (!n->is_sued) continue;
         if (!last_repayment_states_balance(n)) basis &= ~(unsigned)BASIS_BALANCES;
-        if (n->reminder != NULL || n->call != NULL) basis |= BASIS_NOTICE;
+        if (n->reminder != NULL || n->acceleration != NULL) basis |= BASIS_NOTICE;
     }
     return basis;
 }
 
-static unsigned rule_inputs_of_loan(const struct screened_loan *s)
+static unsigned available_screening_input_bits(const struct screened_loan *s)
 {
     const struct voucher_record *contract = loan_first_contract(&s->facts);
     const json_t *clauses = json_object_get(json_object_get(s->suit, "contract"), "clauses");
-    unsigned      basis = BASIS_SUIT | rule_inputs_of_loan_notes(s);
+    unsigned      basis = BASIS_SUIT | available_loan_note_input_bits(s);
     if (s->facts.rows.unpublished == 0) basis |= BASIS_RECORDS;
-    if (bytes_eq(loan_fact(&s->facts, contract, "signature.result"),
+    if (bytes_eq(loan_field_value(&s->facts, contract, "signature.result"),
                  bytes_str(pdf_signature_word(PDF_SIGNATURE_VALID))))
         basis |= BASIS_SIGNATURE;
     if (json_member_bytes(json_object_get(clauses, "jurisdiction"), "text").n > 0)
@@ -41,7 +41,7 @@ static bool suit_has_guarantor(const json_t *suit)
 static bool rule_has_result(const struct screening_rule *g, const struct screening_results *f)
 {
     POOL_EACH(one, *f)
-        if (screening_definition(one->id)->group == g->findings) return true;
+        if (screening_finding_definition_of(one->id)->group == g->group) return true;
     return false;
 }
 
@@ -50,14 +50,15 @@ enum gz_err list_passed_and_unchecked_rules(const struct screened_loan *s,
 {
     DEFER(json_unref) json_t    *passed = json_array(), *unchecked = json_array();
     size_t                       n;
-    const struct screening_rule *groups = screening_rules_all(&n);
-    const unsigned               basis = extent == SCREENED_WHOLE ? rule_inputs_of_loan(s) : 0;
-    const bool may_have_guarantor = s->suit == NULL || suit_has_guarantor(s->suit);
+    const struct screening_rule *groups = screening_get_all_rules(&n);
+    const unsigned basis = extent == SCREENED_WHOLE ? available_screening_input_bits(s) : 0;
+    const bool     may_have_guarantor = s->suit == NULL || suit_has_guarantor(s->suit);
     for (const struct screening_rule *g = groups; g < groups + n; g++) {
-        if ((g->of_guarantors && !may_have_guarantor) || rule_has_result(g, &s->findings)) continue;
-        const char *lacks = screening_rule_missing_input(g, basis);
-        json_t     *rule =
-            json_pack("{s:s, s:s}", "name", g->name, "says", lacks == NULL ? g->passed : lacks);
+        if ((g->is_for_guarantors && !may_have_guarantor) || rule_has_result(g, &s->findings))
+            continue;
+        const char *lacks = screening_rule_missing_input_message(g, basis);
+        json_t     *rule = json_pack("{s:s, s:s}", "name", g->name, "says",
+                                 lacks == NULL ? g->passed_message : lacks);
         TRY(json_append(lacks == NULL ? passed : unchecked, rule));
     }
     return json_object_set(to, "passed", passed) == 0 &&

@@ -1,7 +1,7 @@
 /* Lists the rules that a screened loan has passed and those that could not run. The absence of a
  * screening result is no pass, because a rule finds nothing if its input records are missing. */
 #pragma once
-#include "app/litigation/draft/screen_loan.h"
+#include "app/litigation/draft/screen_loan_for_suit.h"
 
 /* How far a loan's screening got. SCREENED_WHOLE: the validation rules have run on a complete suit.
  * SCREENED_IN_PART: they have not, so the inputs of every rule count as missing. */

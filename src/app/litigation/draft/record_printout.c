@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/loan/record_party.h"
+#include "app/loan/party_named_in_record.h"
 #include "document/court_document_pdf.h"
 
 enum { NUMBER_SIZE = 24 };
@@ -24,15 +24,15 @@ static bool is_technical_field(struct bytes name)
     return false;
 }
 
-struct record_table_rows {
+struct record_printout_table {
     const struct loan_facts   *f;
     struct court_document_row *rows;
     char (*numbers)[NUMBER_SIZE];
-    size_t       n;
-    struct pool *labels;
+    size_t              n;
+    struct memory_pool *labels;
 };
 
-static void add_table_row(struct record_table_rows *x, struct bytes label, struct bytes text,
+static void add_table_row(struct record_printout_table *x, struct bytes label, struct bytes text,
                           struct bytes source)
 {
     (void)snprintf(x->numbers[x->n], NUMBER_SIZE, "%zu", x->n + 1);
@@ -41,7 +41,7 @@ static void add_table_row(struct record_table_rows *x, struct bytes label, struc
     x->n++;
 }
 
-static void add_field_row(struct record_table_rows *x, const struct voucher_record *r,
+static void add_field_row(struct record_printout_table *x, const struct voucher_record *r,
                           struct bytes field)
 {
     char name[128];
@@ -49,31 +49,33 @@ static void add_field_row(struct record_table_rows *x, const struct voucher_reco
     (void)snprintf(name, sizeof name, "%.*s", (int)field.n, (const char *)field.p);
     struct voucher_text value = loan_field_with_correction(x->f, r, name);
     /* Every defendant reads this printout, so it shows only enough of the identity number to tell
-     * people of the same name apart. */
+     * apart people of the same name. */
     if (strcmp(name, PARTY_NUMBER_FIELD) == 0) {
-        value.text = bytes_str(record_party_label(x->f, r, x->labels));
-        if (bytes_eq(value.text, loan_fact(x->f, r, "party.name"))) return;
+        value.text = bytes_str(record_party_display_name(x->f, r, x->labels));
+        if (bytes_eq(value.text, loan_field_value(x->f, r, "party.name"))) return;
     }
     add_table_row(x, voucher_label(&x->f->rows, r, name), value.text,
-                  loan_fact(x->f, r, "source_system"));
+                  loan_field_value(x->f, r, "source_system"));
     if (value.by != NULL)
         x->rows[x->n - 1].cells[4] = bytes_str(value.original.n > 0 ? "已更正" : "补记");
 }
 
-/* Returns true if c is the first correction that fills in a field which the corrected record
- * lacks. */
-static bool correction_adds_field(const struct loan_facts *f, const struct voucher_record *c,
-                                  const struct voucher_record *r)
+/* Returns true if `correction` is the first correction that fills in a field which the corrected
+ * record lacks. */
+static bool correction_adds_field(const struct loan_facts     *f,
+                                  const struct voucher_record *correction,
+                                  const struct voucher_record *corrected)
 {
-    if (c->corrected_name.n == 0 || !bytes_eq(c->corrects, r->id)) return false;
-    for (const struct voucher_record *before = f->rows.records; before < c; before++)
-        if (bytes_eq(before->corrects, r->id) &&
-            bytes_eq(before->corrected_name, c->corrected_name))
+    if (correction->corrected_name.n == 0 || !bytes_eq(correction->corrects, corrected->id))
+        return false;
+    for (const struct voucher_record *before = f->rows.records; before < correction; before++)
+        if (bytes_eq(before->corrects, corrected->id) &&
+            bytes_eq(before->corrected_name, correction->corrected_name))
             return false;
-    return voucher_recorded(r, c->corrected_name).n == 0;
+    return voucher_recorded(corrected, correction->corrected_name).n == 0;
 }
 
-static void add_record_rows(struct record_table_rows *x, const struct voucher_record *r)
+static void add_record_rows(struct record_printout_table *x, const struct voucher_record *r)
 {
     const struct voucher *all = &x->f->rows;
     add_table_row(x, BYTES_LIT("存证编号"), r->id, BYTES_LIT("固证"));
@@ -87,16 +89,17 @@ enum gz_err record_printout_pdf(const struct loan_facts *f, const char *title,
                                 const struct voucher_record *const *records, size_t n,
                                 struct fonts *fonts, struct buf *out)
 {
-    /* The most rows needed: any record may be a correction that adds a row. */
+    /* An upper bound on the table's rows. Any of the loan's records may be a correction that adds a
+     * row. */
     size_t room = f->rows.records_n;
     for (size_t i = 0; i < n; i++) room += records[i]->fields_n + 1;
-    DEFER(pool_fini) struct pool labels = {0};
+    DEFER(pool_fini) struct memory_pool labels = {0};
 
-    struct record_table_rows x = {.f = f,
-                                  .rows = calloc(room + 1, sizeof *x.rows),
-                                  .numbers = calloc(room + 1, NUMBER_SIZE),
-                                  .labels = &labels};
-    enum gz_err              e = x.rows == NULL || x.numbers == NULL ? GZ_MEMORY : GZ_OK;
+    struct record_printout_table x = {.f = f,
+                                      .rows = calloc(room + 1, sizeof *x.rows),
+                                      .numbers = calloc(room + 1, NUMBER_SIZE),
+                                      .labels = &labels};
+    enum gz_err                  e = x.rows == NULL || x.numbers == NULL ? GZ_MEMORY : GZ_OK;
     for (size_t i = 0; e == GZ_OK && i < n; i++) add_record_rows(&x, records[i]);
     const struct paper p = {
         .kind = PAPER_ELEMENTS,
@@ -109,7 +112,7 @@ enum gz_err record_printout_pdf(const struct loan_facts *f, const char *title,
                     .cells = {BYTES_LIT("序号"), BYTES_LIT("项目"), BYTES_LIT("内容"),
                               BYTES_LIT("来源"), BYTES_LIT("备注")}}};
     if (e == GZ_OK) e = pool_check_allocations(&labels);
-    if (e == GZ_OK) e = paper_render_pdf(fonts, &p, out);
+    if (e == GZ_OK) e = court_document_render_pdf(fonts, &p, out);
     free(x.rows);
     free(x.numbers);
     return e;

@@ -1,7 +1,7 @@
 /* Prints records that have no file as a readable document: each record's evidence number, and each
  * value with its label. */
 #pragma once
-#include "app/loan/loan_facts.h"
+#include "app/loan/loan_facts_from_records.h"
 #include "document/font.h"
 
 /* Prints the n records as a PDF with this title, and appends the PDF to `out`. */

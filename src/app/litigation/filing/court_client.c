@@ -7,16 +7,16 @@
 #include "base/text.h"
 #include "host/host.h"
 #include "host/http_signature.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 
 enum { TARGET_MAX = 512, URL_MAX = 1024 };
 
-static bool goes_on(void *ctx, uint64_t received)
+static bool should_keep_waiting_for_response(void *ctx, uint64_t received)
 {
     const struct court_client *c = ctx;
     (void)received;
-    if (c->leader != NULL && c->leader->is_ending) return false;
-    return !c->is_ending && clock_monotonic_ms() < c->deadline_ms;
+    if (c->parent != NULL && c->parent->is_stopping) return false;
+    return !c->is_stopping && clock_monotonic_ms() < c->deadline_ms;
 }
 
 /* Opens a new connection, as every request does. If the court's gateway had closed a reused
@@ -25,7 +25,7 @@ static enum gz_err open_new_connection(struct court_client *c)
 {
     http_client_free(&c->http);
     TRY(http_client_new(&c->http));
-    http_client_watch(c->http, goes_on, c);
+    http_client_watch(c->http, should_keep_waiting_for_response, c);
     return GZ_OK;
 }
 
@@ -49,21 +49,22 @@ void court_answer_fini(struct court_answer *a)
 
 /* Returns true if a gateway may have sent the request twice. The court then refuses one copy for
  * its nonce or its age, but may accept the other. */
-static bool may_be_sent_twice(const struct court_answer *a)
+static bool was_request_possibly_sent_twice(const struct court_answer *a)
 {
-    return strcmp(a->code, "nonce_reused") == 0 || strcmp(a->code, "signature_time") == 0;
+    return strcmp(a->error_code, "nonce_reused") == 0 ||
+           strcmp(a->error_code, "signature_time") == 0;
 }
 
-static void classify_answer(const struct http_answer *http, struct court_answer *a)
+static void classify_http_answer(const struct http_answer *http, struct court_answer *a)
 {
     const char *code = json_string_value(json_object_get(a->body, "code"));
     a->status = http->status;
-    a->after_s = http->retry_after_s;
-    a->outcome = COURT_LOST;
+    a->retry_after_s = http->retry_after_s;
+    a->outcome = COURT_NO_ANSWER;
     if (http->status == 200 && json_is_object(a->body)) a->outcome = COURT_DONE;
     if (http->status / 100 == 2 || code == NULL) return;
-    (void)snprintf(a->code, sizeof a->code, "%s", code);
-    if (http->status == 500 || may_be_sent_twice(a)) return;
+    (void)snprintf(a->error_code, sizeof a->error_code, "%s", code);
+    if (http->status == 500 || was_request_possibly_sent_twice(a)) return;
     a->outcome =
         http->status == 404 && strcmp(code, "not_found") == 0 ? COURT_ABSENT : COURT_DENIED;
 }
@@ -74,7 +75,7 @@ static enum gz_err send_signed_request(struct court_client *c, const char *metho
 {
     DEFER(buf_fini) struct buf                   headers = {0};
     DEFER(http_answer_fini) struct http_answer   answer = {0};
-    DEFER(court_answer_fini) struct court_answer a = {.outcome = COURT_LOST};
+    DEFER(court_answer_fini) struct court_answer a = {.outcome = COURT_NO_ANSWER};
     char                                         url[URL_MAX];
     const struct http_to_sign                    sign = {.method = method,
                                                          .base = c->court->base,
@@ -98,19 +99,20 @@ static enum gz_err send_signed_request(struct court_client *c, const char *metho
     if (e == GZ_MEMORY || e == GZ_MALFORMED) return e;
     if (e == GZ_OK) {
         a.body = json_parse(buf_bytes(&answer.body));
-        classify_answer(&answer, &a);
+        classify_http_answer(&answer, &a);
         a.raw = answer.body;
         answer.body = (struct buf){0};
     }
-    c->lost_n = a.outcome == COURT_LOST ? c->lost_n + 1 : 0;
+    c->unanswered_n = a.outcome == COURT_NO_ANSWER ? c->unanswered_n + 1 : 0;
     court_answer_fini(out);
     *out = a;
     a = (struct court_answer){0};
     return GZ_OK;
 }
 
-enum gz_err court_call(struct court_client *c, const char *target, const char *media_type,
-                       struct bytes body, struct court_answer *out)
+enum gz_err court_api_send_request(struct court_client *c, const char *target,
+                                   const char *media_type, struct bytes body,
+                                   struct court_answer *out)
 {
     return send_signed_request(c, media_type == NULL ? "GET" : "POST", target, media_type, body,
                                out);
@@ -119,27 +121,27 @@ enum gz_err court_call(struct court_client *c, const char *target, const char *m
 enum gz_err court_download_file(struct court_client *c, const char *target, struct buf *out)
 {
     DEFER(court_answer_fini) struct court_answer a = {0};
-    TRY(court_call(c, target, NULL, (struct bytes){0}, &a));
+    TRY(court_api_send_request(c, target, NULL, (struct bytes){0}, &a));
     return a.status == 200 ? buf_add(out, buf_bytes(&a.raw)) : GZ_MISSING;
 }
 
-enum gz_err court_get_pdf(struct court_client *c, const char *filing, const char *name,
-                          struct buf *out)
+enum gz_err court_download_filing_pdf(struct court_client *c, const char *filing_reference,
+                                      const char *pdf_name, struct buf *out)
 {
     char target[TARGET_MAX];
-    (void)snprintf(target, sizeof target, "/v1/filings/%s/%s", filing, name);
+    (void)snprintf(target, sizeof target, "/v1/filings/%s/%s", filing_reference, pdf_name);
     return court_download_file(c, target, out);
 }
 
-enum gz_err court_put_chunk(struct court_client *c, struct hash file, uint64_t size,
-                            uint64_t offset, struct bytes piece, struct court_answer *out,
-                            uint64_t *received)
+enum gz_err court_upload_file_chunk(struct court_client *c, struct hash file, uint64_t size,
+                                    uint64_t offset, struct bytes chunk, struct court_answer *out,
+                                    uint64_t *received)
 {
     char target[TARGET_MAX], hex[2 * HASH_SIZE + 1];
     text_to_hex(BYTES_OF(file.b), hex);
     (void)snprintf(target, sizeof target, "/v1/files/%s?size=%" PRIu64 "&offset=%" PRIu64, hex,
                    size, offset);
-    TRY(send_signed_request(c, "PUT", target, "application/octet-stream", piece, out));
+    TRY(send_signed_request(c, "PUT", target, "application/octet-stream", chunk, out));
     *received = (uint64_t)json_member_int(out->body, "received");
     return GZ_OK;
 }
@@ -147,7 +149,8 @@ enum gz_err court_put_chunk(struct court_client *c, struct hash file, uint64_t s
 struct filing_event filing_event_of_court_answer(const struct court_answer *a)
 {
     switch (a->outcome) {
-    case COURT_DENIED: return (struct filing_event){.kind = FILING_REFUSED, .after_s = a->after_s};
+    case COURT_DENIED:
+        return (struct filing_event){.kind = FILING_REFUSED, .retry_after_s = a->retry_after_s};
     case COURT_ABSENT: return (struct filing_event){.kind = FILING_ABSENT};
     default: return (struct filing_event){.kind = FILING_LOST};
     }
@@ -156,7 +159,7 @@ struct filing_event filing_event_of_court_answer(const struct court_answer *a)
 /* Tells a gateway's "too large" response from the court's own, which always has an error code. */
 bool court_gateway_rejects_size(const struct court_answer *a)
 {
-    return a->status == 413 && a->code[0] == 0;
+    return a->status == 413 && a->error_code[0] == 0;
 }
 
 const char *court_error_needing_operator(const struct court_answer *a)
@@ -165,12 +168,13 @@ const char *court_error_needing_operator(const struct court_answer *a)
         return "请求大小超过通往法院平台的网关上限 (413)，材料无需修改："
                "请运维人员调高本行或法院网关的上限（nginx 的 client_max_body_size）";
     if (a->status != 401) return NULL;
-    if (strcmp(a->code, "key_unknown") == 0)
+    if (strcmp(a->error_code, "key_unknown") == 0)
         return "法院不接受本行的签名密钥，该密钥已过期或未登记 (key_unknown)："
                "请运维人员联系法院续期，或更换 court_key 并向法院登记";
-    if (strcmp(a->code, "signature_time") == 0)
+    if (strcmp(a->error_code, "signature_time") == 0)
         return "本机与法院的时钟相差超过 5 分钟 (signature_time)：请运维人员校准时钟";
-    if (strcmp(a->code, "nonce_reused") == 0) return NULL; /* a gateway sent the request twice */
+    if (strcmp(a->error_code, "nonce_reused") == 0)
+        return NULL; /* a gateway sent the request twice */
     return "法院平台或其网关不接受本行的请求签名 (401)："
            "请运维人员核对 court_base 是否为与法院约定的地址，以及网关是否改动了请求";
 }

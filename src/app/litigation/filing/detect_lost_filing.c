@@ -2,10 +2,10 @@
 
 #include <stdio.h>
 
-#include "app/litigation/filing/resubmit_filings.h"
-#include "app/litigation/suit/loaded_suit.h"
+#include "app/litigation/filing/resubmit_lost_filings.h"
+#include "app/litigation/suit/lazy_loaded_suit.h"
 #include "store/litigation/website_filing.h"
-#include "store/litigation/suit.h"
+#include "store/litigation/suit_table.h"
 
 /* The most filings of one suit that the court is asked about. The daily reading of the court's full
  * list of filings detects the loss of any others. */
@@ -24,16 +24,16 @@ enum gz_err filing_ask_court_if_lost(struct court_client *c, struct db *db, cons
 {
     char target[128];
     (void)snprintf(target, sizeof target, "/v1/filings/%s", f->reference);
-    TRY(court_call(c, target, NULL, (struct bytes){0}, answer));
+    TRY(court_api_send_request(c, target, NULL, (struct bytes){0}, answer));
     if (!answer_shows_filing_lost(answer, f)) return GZ_OK;
     DB_BEGIN(db);
-    TRY(filing_mark_lost(db, f));
+    TRY(filing_mark_lost_by_court(db, f));
     return db_commit(db);
 }
 
 /* Queries the court about one filing, if it was filed through the API. GZ_BUSY: the court gave no
  * definite answer. */
-static enum gz_err ask_about_filing(struct court_client *c, struct db *db, int64_t id)
+static enum gz_err ask_court_about_filing(struct court_client *c, struct db *db, int64_t id)
 {
     DEFER(filing_fini) struct filing             f = {0};
     DEFER(court_answer_fini) struct court_answer a = {0};
@@ -46,9 +46,9 @@ static enum gz_err ask_about_filing(struct court_client *c, struct db *db, int64
     return a.outcome == COURT_DONE || a.outcome == COURT_ABSENT ? GZ_OK : GZ_BUSY;
 }
 
-enum gz_err suit_refile_if_court_lost_it(const struct litigation *l, const struct court *court,
-                                         const struct account *by, struct bytes reference,
-                                         struct buf *why)
+enum gz_err suit_refile_if_court_lost_it(const struct litigation_context *l,
+                                         const struct court *court, const struct account *by,
+                                         struct bytes reference, struct buf *why)
 {
     DEFER(suit_fini) struct suit                  s = {0};
     DEFER(court_client_close) struct court_client c = {0};
@@ -56,12 +56,12 @@ enum gz_err suit_refile_if_court_lost_it(const struct litigation *l, const struc
     enum gz_err                                   asked = GZ_OK;
     bool                                          is_again = false;
     TRY(suit_get(l->db, reference, &s));
-    TRY(suit_filings_list(l->db, s.id, &filings));
+    TRY(suit_filings_load_without_statuses(l->db, s.id, &filings));
     TRY(court_client_open(court, &c));
     for (size_t i = 0; i < filings.n && i < ASKED_MAX && asked == GZ_OK; i++)
-        asked = ask_about_filing(&c, l->db, filings.all[i].row.id);
+        asked = ask_court_about_filing(&c, l->db, filings.all[i].row.id);
     if (asked != GZ_BUSY) TRY(asked);
-    TRY(suit_resubmit_lost(l, by, s.id, &is_again));
+    TRY(suit_resubmit_lost_filings(l, by, s.id, &is_again));
     if (is_again) {
         why->n = 0;
         return GZ_OK;

@@ -2,19 +2,19 @@
  * restored from a backup may lack the filing, or a part of its docket. */
 #pragma once
 #include "app/litigation/filing/court_client.h"
-#include "app/litigation/litigation.h"
+#include "app/litigation/litigation_context.h"
 #include "store/litigation/filing.h"
-#include "store/people/account.h"
+#include "store/people/user_account.h"
 
 /* Asks the court about filing f. If the court lacks f or has an older status than the bank, staff
- * get the task `vanished`. f must have been read from the database before the call. *answer
- * receives the court's response. Call this outside a transaction. */
+ * get a task about the lost filing (`vanished`). Read f from the database before the call, and call
+ * this outside a transaction. *answer receives the court's response. */
 enum gz_err filing_ask_court_if_lost(struct court_client *c, struct db *db, const struct filing *f,
                                      struct court_answer *answer);
 /* Asks the court about each of the suit's API filings and resubmits any that the court has lost.
  * Call this after suit_submit_to_court has refused the suit; a resubmission clears that refusal
  * from *why. GZ_CONFLICT: nothing was resubmitted, so the refusal still applies, and *why also says
  * if the court did not answer. */
-enum gz_err suit_refile_if_court_lost_it(const struct litigation *l, const struct court *court,
-                                         const struct account *by, struct bytes reference,
-                                         struct buf *why);
+enum gz_err suit_refile_if_court_lost_it(const struct litigation_context *l,
+                                         const struct court *court, const struct account *by,
+                                         struct bytes reference, struct buf *why);

@@ -4,21 +4,21 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/filing/paper_seals.h"
-#include "app/litigation/suit/cited_records.h"
-#include "app/litigation/suit/suit_evidence.h"
+#include "app/litigation/filing/document_seal_status.h"
+#include "app/litigation/suit/records_cited_by_exhibit.h"
+#include "app/litigation/suit/suit_evidence_list.h"
 #include "app/loan/verify_evidence.h"
 #include "base/content_type.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 #include "store/evidence/matter.h"
 #include "store/evidence/record.h"
 
 enum {
     /* The most source records that the courts accept per item of evidence. */
     ITEM_RECORDS_MAX = 1000,
-    /* The most source records per filing; at 67 bytes each, they leave 100 KB of the filing's size
-     * limit. */
+    /* The most loan records that the exhibits of one filing may cite. Each citation takes 67 bytes
+     * of the filing's JSON, so 100 KB of the JSON's size limit remain for everything else. */
     LINE_RECORDS_MAX = 2400,
 };
 
@@ -30,22 +30,23 @@ void filing_package_fini(struct filing_package *p)
     *p = (struct filing_package){0};
 }
 
-/* Adds a file unless the package has it already, and returns its digest. If `record` is empty, the
- * content is copied; otherwise only the record's id is kept. */
-static enum gz_err add_file(struct filing_package *p, struct bytes record, struct bytes content,
-                            json_t **digest)
+/* Adds a file to the filing package unless it is there already, and sets *digest. If `record` is
+ * not empty, it is the id of the stored record that holds the file, and only that id is kept.
+ * Otherwise the content is copied. */
+static enum gz_err add_file_to_package(struct filing_package *p, struct bytes record,
+                                       struct bytes content, json_t **digest)
 {
-    struct filing_file f = {.content = hash_of(SUITE_GM, content), .size = content.n};
-    (void)snprintf(f.record, sizeof f.record, "%.*s", (int)record.n,
+    struct filing_file f = {.sm3 = hash_of(SUITE_GM, content), .size = content.n};
+    (void)snprintf(f.evidence_number, sizeof f.evidence_number, "%.*s", (int)record.n,
                    record.n == 0 ? "" : (const char *)record.p);
-    *digest = json_of_hash(f.content);
+    *digest = json_of_hash(f.sm3);
     for (size_t i = 0; i < p->files_n; i++)
-        if (hash_eq(p->files[i].content, f.content)) return GZ_OK;
+        if (hash_eq(p->files[i].sm3, f.sm3)) return GZ_OK;
     if (p->files_n == FILING_FILES_MAX) return GZ_LIMIT;
     struct filing_file *files = reallocarray(p->files, p->files_n + 1, sizeof *files);
     if (files == NULL) return GZ_MEMORY;
     p->files = files;
-    if (record.n == 0) TRY(buf_add(&f.sealed, content));
+    if (record.n == 0) TRY(buf_add(&f.encrypted_content, content));
     files[p->files_n++] = f;
     return GZ_OK;
 }
@@ -54,7 +55,7 @@ enum gz_err filing_package_add_file(struct filing_package *p, struct bytes recor
                                     struct bytes content)
 {
     json_t           *digest = NULL;
-    const enum gz_err e = add_file(p, record, content, &digest);
+    const enum gz_err e = add_file_to_package(p, record, content, &digest);
     json_decref(digest);
     return e;
 }
@@ -65,17 +66,17 @@ static enum gz_err append_to_json_array(json_t *filing, const char *member, json
     return json_append(json_object_get(filing, member), item);
 }
 
-enum gz_err filing_package_add_paper(struct filing_package *p, const char *slot, const char *name,
-                                     struct bytes content)
+enum gz_err filing_package_add_document(struct filing_package *p, const char *category,
+                                        const char *name, struct bytes content)
 {
     json_t           *digest = NULL;
-    const enum gz_err e = add_file(p, (struct bytes){0}, content, &digest);
-    json_t *item = json_pack("{s:s, s:s, s:o}", "slot", slot, "name", name, "sm3", digest);
+    const enum gz_err e = add_file_to_package(p, (struct bytes){0}, content, &digest);
+    json_t *item = json_pack("{s:s, s:s, s:o}", "slot", category, "name", name, "sm3", digest);
     TRY(e);
     return append_to_json_array(p->filing, "documents", item);
 }
 
-/* --- documents -------------------------------------------------------------------------------- */
+/* --- adding the suit's generated documents to the filing package ------------------------------ */
 
 /* For each generated document: its file name, and its category (`slot`) and title at the court. */
 static const struct {
@@ -94,24 +95,26 @@ static const struct {
 
 /* Adds a generated document to the filing package under the court's category for it. A further
  * copy, such as "authority-2.pdf", gets the same category. */
-static enum gz_err add_suit_paper(void *ctx, const char *file, struct bytes pdf)
+static enum gz_err add_generated_suit_document(void *ctx, const char *file_name, struct bytes pdf)
 {
     struct filing_package *p = ctx;
     char                   name[128];
     const size_t           number = json_array_size(json_object_get(p->filing, "documents")) + 1;
     for (size_t i = 0; i < COUNT_OF(slots); i++) {
         const size_t n = strlen(slots[i].file);
-        if (strncmp(file, slots[i].file, n) != 0 || (file[n] != '.' && file[n] != '-')) continue;
+        if (strncmp(file_name, slots[i].file, n) != 0 ||
+            (file_name[n] != '.' && file_name[n] != '-'))
+            continue;
         (void)snprintf(name, sizeof name, "%02zu_%s.pdf", number, slots[i].name);
-        return filing_package_add_paper(p, slots[i].slot, name, pdf);
+        return filing_package_add_document(p, slots[i].slot, name, pdf);
     }
     assert(!"each paper has its slot");
     return GZ_MALFORMED;
 }
 
-/* --- evidence --------------------------------------------------------------------------------- */
+/* --- adding exhibits and their certificates to the filing package ----------------------------- */
 
-static json_t *text_json(struct bytes text)
+static json_t *json_string_from_bytes(struct bytes text)
 {
     return json_stringn((const char *)text.p, text.n);
 }
@@ -122,7 +125,8 @@ const char *filing_file_extension(struct bytes content)
     return bytes_starts(content, BYTES_LIT("\xff\xd8\xff")) ? "jpg" : "png";
 }
 
-/* Lists an identity document under "documents" as well as under the evidence. */
+/* Adds an identity document to the filing's JSON list "documents". The same file is also listed as
+ * an exhibit. */
 static enum gz_err add_identity_document(struct filing_package *p, struct bytes name,
                                          struct bytes original, const json_t *digest)
 {
@@ -136,22 +140,23 @@ static enum gz_err add_identity_document(struct filing_package *p, struct bytes 
         json_pack("{s:s, s:s, s:O}", "slot", "identity", "name", text, "sm3", digest));
 }
 
-/* The loan whose records the evidence cites. */
-struct evidence_source_loan {
-    const struct litigation *l;
-    struct loan_facts        facts;
-    /* Caches the certificates' digests by evidence number, since several exhibits may cite one
-     * record. */
-    json_t                  *digests;
-    size_t                   records_n; /* cited records in the filing so far */
+/* The loan whose records a filing's exhibits cite as their sources. */
+struct loan_cited_by_evidence {
+    const struct litigation_context *l;
+    struct loan_facts                facts;
+    /* The digests of the certificates already added, by the evidence number of their record.
+     * Several exhibits may cite one record. */
+    json_t                          *certificate_digests;
+    /* How many loan records the filing's exhibits cite so far */
+    size_t                           cited_record_count;
 };
-static void evidence_source_loan_fini(struct evidence_source_loan *loan)
+static void loan_cited_by_evidence_fini(struct loan_cited_by_evidence *loan)
 {
     loan_facts_fini(&loan->facts);
-    json_decref(loan->digests);
+    json_decref(loan->certificate_digests);
 }
 
-static enum gz_err read_loan_of_record(struct bytes id, struct evidence_source_loan *loan)
+static enum gz_err read_loan_of_record(struct bytes id, struct loan_cited_by_evidence *loan)
 {
     DEFER(record_fini) struct record r = {0};
     struct matter                    matter;
@@ -162,18 +167,19 @@ static enum gz_err read_loan_of_record(struct bytes id, struct evidence_source_l
                            &loan->facts, &why);
 }
 
-static enum gz_err add_record(struct evidence_source_loan *loan, struct bytes id,
-                              struct filing_package *p, json_t *item)
+static enum gz_err add_record_certificate(struct loan_cited_by_evidence *loan, struct bytes id,
+                                          struct filing_package *p, json_t *item)
 {
     DEFER(buf_fini) struct buf certificate = {0};
     DEFER(json_unref)
-    json_t *digest = json_incref(json_object_getn(loan->digests, (const char *)id.p, id.n));
+    json_t *digest =
+        json_incref(json_object_getn(loan->certificate_digests, (const char *)id.p, id.n));
     if (digest == NULL) {
         const enum gz_err e =
-            evidence_certificate_without_files(loan->l->bank, loan->l->db, id, &certificate);
+            evidence_issue_cert_without_files(loan->l->bank, loan->l->db, id, &certificate);
         if (e != GZ_OK) return e == GZ_MEMORY || e == GZ_IO ? e : GZ_OK;
-        TRY(add_file(p, (struct bytes){0}, buf_bytes(&certificate), &digest));
-        (void)json_object_setn(loan->digests, (const char *)id.p, id.n, digest);
+        TRY(add_file_to_package(p, (struct bytes){0}, buf_bytes(&certificate), &digest));
+        (void)json_object_setn(loan->certificate_digests, (const char *)id.p, id.n, digest);
     }
     return append_to_json_array(item, "records", json_incref(digest));
 }
@@ -181,93 +187,101 @@ static enum gz_err add_record(struct evidence_source_loan *loan, struct bytes id
 /* Attaches the certificates of the records that an exhibit cites. They are left out if there are
  * too many, and so is any that cannot be certified now. The suit is filed anyway, and the court
  * then notes that the exhibit's sources were not checked. */
-static enum gz_err add_cited_record_certificates(struct evidence_source_loan *loan, struct bytes id,
-                                                 struct filing_package *p, json_t *item)
+static enum gz_err add_cited_record_certificates(struct loan_cited_by_evidence *loan,
+                                                 struct bytes id, struct filing_package *p,
+                                                 json_t *item)
 {
     DEFER(cited_records_fini) struct cited_records cited = {0};
     const struct voucher_record *paper = loan_record_by_evidence_number(&loan->facts, id);
     if (paper == NULL) return GZ_OK;
     TRY(cited_records_find(&loan->facts, paper, &cited));
-    if (cited.n > ITEM_RECORDS_MAX || loan->records_n + cited.n > LINE_RECORDS_MAX) return GZ_OK;
-    loan->records_n += cited.n;
-    for (size_t i = 0; i < cited.n; i++) TRY(add_record(loan, cited.rows[i]->id, p, item));
+    if (cited.n > ITEM_RECORDS_MAX || loan->cited_record_count + cited.n > LINE_RECORDS_MAX)
+        return GZ_OK;
+    loan->cited_record_count += cited.n;
+    for (size_t i = 0; i < cited.n; i++)
+        TRY(add_record_certificate(loan, cited.rows[i]->id, p, item));
     return GZ_OK;
 }
 
 /* Adds one item of evidence. The cells of `row` are its number, name, source and purpose in the
  * evidence list. */
-static enum gz_err add_evidence(struct evidence_source_loan *loan, const struct suit_exhibit *e,
-                                const struct court_document_row *row, struct filing_package *p)
+static enum gz_err add_evidence_to_package(struct loan_cited_by_evidence   *loan,
+                                           const struct suit_exhibit       *e,
+                                           const struct court_document_row *row,
+                                           struct filing_package           *p)
 {
-    const struct litigation   *l = loan->l;
-    DEFER(buf_fini) struct buf original = {0}, certificate = {0};
-    json_t                    *digest = NULL, *proof = NULL;
-    const struct evidence_file file = {e->id, e->file > 1 ? (unsigned)e->file : 1};
-    TRY(evidence_file(l->bank, l->db, file.id, file.n, &original));
-    enum gz_err certified = evidence_certificate_for_defendants(l->bank, l->db, &loan->facts, file,
-                                                                buf_bytes(&original), &certificate);
+    const struct litigation_context *l = loan->l;
+    DEFER(buf_fini) struct buf       original = {0}, certificate = {0};
+    json_t                          *digest = NULL, *proof = NULL;
+    const struct evidence_file       file = {e->id, e->file > 1 ? (unsigned)e->file : 1};
+    TRY(evidence_read_file(l->bank, l->db, file.record_id, file.file_number, &original));
+    enum gz_err certified = evidence_issue_cert_for_defendants(l->bank, l->db, &loan->facts, file,
+                                                               buf_bytes(&original), &certificate);
     if (certified == GZ_MEMORY || certified == GZ_IO) return certified;
-    /* A stored filing can refer to a record's first file only, so it keeps a copy of any other. */
-    TRY(add_file(p, file.n == 1 ? e->id : (struct bytes){0}, buf_bytes(&original), &digest));
+    /* A record may have several files, but a stored filing can point only to a record's first one.
+     * Any other file is therefore copied into the filing. */
+    TRY(add_file_to_package(p, file.file_number == 1 ? e->id : (struct bytes){0},
+                            buf_bytes(&original), &digest));
     json_t *item = json_pack("{s:I, s:o, s:o, s:o, s:o}", "number", (json_int_t)e->number, "name",
-                             text_json(row->cells[1]), "source", text_json(row->cells[2]), "proves",
-                             text_json(row->cells[3]), "sm3", digest);
+                             json_string_from_bytes(row->cells[1]), "source",
+                             json_string_from_bytes(row->cells[2]), "proves",
+                             json_string_from_bytes(row->cells[3]), "sm3", digest);
     if (item == NULL) return GZ_MALFORMED;
     TRY(append_to_json_array(p->filing, "evidence", item));
     if (bytes_eq(e->kind, BYTES_LIT("identity")))
         TRY(add_identity_document(p, row->cells[1], buf_bytes(&original), digest));
     if (certified != GZ_OK) return GZ_OK;
-    TRY(add_file(p, (struct bytes){0}, buf_bytes(&certificate), &proof));
+    TRY(add_file_to_package(p, (struct bytes){0}, buf_bytes(&certificate), &proof));
     TRY(json_put(item, "certificate", proof));
     return add_cited_record_certificates(loan, e->id, p, item);
 }
 
-static enum gz_err add_all_evidence(const struct litigation *l, struct opened_suit *s,
-                                    struct filing_package *p)
+static enum gz_err add_suit_exhibits_to_package(const struct litigation_context *l,
+                                                struct parsed_suit *s, struct filing_package *p)
 {
     const struct suit_facts   *f = suit_facts_of(s);
     const struct suit_exhibit *e = f->evidence.first;
     struct paper               list;
-    DEFER(evidence_source_loan_fini)
-    struct evidence_source_loan loan = {.l = l, .digests = json_object()};
-    TRY(suit_paper_rows(s, PAPER_EVIDENCE, &list));
+    DEFER(loan_cited_by_evidence_fini)
+    struct loan_cited_by_evidence loan = {.l = l, .certificate_digests = json_object()};
+    TRY(suit_build_document_content(s, PAPER_EVIDENCE, &list));
     if (f->evidence.n > 0) TRY(read_loan_of_record(e->id, &loan));
     for (size_t i = 0; i < f->evidence.n && i < list.rows_n; i++)
-        TRY(add_evidence(&loan, &e[i], &list.rows[i], p));
+        TRY(add_evidence_to_package(&loan, &e[i], &list.rows[i], p));
     return GZ_OK;
 }
 
-enum gz_err filing_package_add_evidence(const struct litigation *l, const json_t *items,
-                                        struct filing_package *p)
+enum gz_err filing_package_add_evidence(const struct litigation_context *l,
+                                        const json_t *evidence_items, struct filing_package *p)
 {
-    DEFER(evidence_source_loan_fini)
-    struct evidence_source_loan loan = {.l = l, .digests = json_object()};
-    const json_t               *item;
-    size_t                      i;
-    json_array_foreach(items, i, item) {
+    DEFER(loan_cited_by_evidence_fini)
+    struct loan_cited_by_evidence loan = {.l = l, .certificate_digests = json_object()};
+    const json_t                 *item;
+    size_t                        i;
+    json_array_foreach(evidence_items, i, item) {
         const struct suit_exhibit       e = {.id = json_member_bytes(item, "id"),
-                                             .file = suit_evidence_file(item).n,
+                                             .file = suit_evidence_item_file(item).file_number,
                                              .number = (uint64_t)json_member_int(item, "number")};
         const struct court_document_row row = {.cells = {[1] = json_member_bytes(item, "name"),
                                                          json_member_bytes(item, "source"),
                                                          json_member_bytes(item, "proves")}};
         if (i == 0) TRY(read_loan_of_record(e.id, &loan));
-        TRY(add_evidence(&loan, &e, &row, p));
+        TRY(add_evidence_to_package(&loan, &e, &row, p));
     }
     return GZ_OK;
 }
 
-enum gz_err filing_package_of_suit(const struct litigation *l, struct opened_suit *s,
-                                   const struct suit *stored, const char *court_code,
-                                   struct filing_package *out)
+enum gz_err filing_package_build_for_suit(const struct litigation_context *l, struct parsed_suit *s,
+                                          const struct suit *stored, const char *court_code,
+                                          struct filing_package *out)
 {
     DEFER(filing_package_fini) struct filing_package p = {0};
     p.filing = json_pack("{s:s, s:s, s:s}", "reference", stored->reference, "kind",
                          "first_instance", "court", court_code);
     if (p.filing == NULL) return GZ_MEMORY;
     TRY(filing_add_suit_fields(s, p.filing));
-    TRY(sealed_papers_each(l, stored, add_suit_paper, &p));
-    TRY(add_all_evidence(l, s, &p));
+    TRY(suit_each_pdf_preferring_sealed(l, stored, add_generated_suit_document, &p));
+    TRY(add_suit_exhibits_to_package(l, s, &p));
     *out = p;
     p = (struct filing_package){0};
     return GZ_OK;

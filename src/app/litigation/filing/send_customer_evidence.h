@@ -5,4 +5,4 @@
 
 /* Sends the court the evidence that customers have deposited, for each suit that has been served.
  * Anything that the court does not accept now is retried in the next call. */
-enum gz_err deposited_evidence_send(struct filing_sender *s);
+enum gz_err send_customer_deposited_evidence(struct filing_sender *s);

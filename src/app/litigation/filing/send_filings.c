@@ -4,17 +4,17 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/filing/changed_filing.h"
-#include "app/litigation/filing/filing_update.h"
-#include "app/litigation/filing/filing_store.h"
-#include "app/litigation/filing/resubmit_filings.h"
-#include "app/litigation/filing/upload_files.h"
+#include "app/litigation/filing/loan_changes_after_filing.h"
+#include "app/litigation/filing/update_filing_state.h"
+#include "app/litigation/filing/filing_encryption.h"
+#include "app/litigation/filing/resubmit_lost_filings.h"
+#include "app/litigation/filing/upload_filing_files.h"
 #include "base/wiped_buf.h"
 #include "host/alarm.h"
 #include "host/host.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 #include "store/litigation/filing_todo.h"
-#include "store/litigation/newest_record.h"
+#include "store/litigation/newest_loan_record.h"
 #include "store/litigation/website_filing.h"
 #include "vault/object_store.h"
 
@@ -24,10 +24,10 @@ enum {
     PAUSE_MAX_MS = 30 * 1000,
     PAUSE_REFUSED_MS = 60 * 1000,
     GATEWAY_AGAIN_S = 30,
-    GATHER_MS = 5 * 1000, /* the longest that a filing waits for others' uploads to fill a batch */
+    GATHER_MS = 5 * 1000, /* the longest that a filing waits for other filings to fill a batch */
 };
 
-/* --- backing off ------------------------------------------------------------------------------ */
+/* --- pausing requests while the court's API is failing ---------------------------------------- */
 
 static void pause_sender(struct filing_sender *s, int64_t ms)
 {
@@ -35,21 +35,22 @@ static void pause_sender(struct filing_sender *s, int64_t ms)
     if (until > s->paused_until_ms) s->paused_until_ms = until;
 }
 
-void filing_sender_check_answer(struct filing_sender *s, const struct court_answer *a)
+void filing_sender_update_backoff(struct filing_sender *s, const struct court_answer *a)
 {
     if (a->status == 401 && a->outcome == COURT_DENIED) {
         alarm_raise(ALARM_COURT_REFUSES_US, "", "filing", "the court refuses our signature code=%s",
-                    a->code);
+                    a->error_code);
         return pause_sender(s, PAUSE_REFUSED_MS);
     }
     if (a->status / 100 == 2) alarm_clear(ALARM_COURT_REFUSES_US, "");
     if (a->status == 429 || a->status == 503)
-        return pause_sender(s, a->after_s == 0 ? PAUSE_FIRST_MS : (int64_t)a->after_s * 1000);
-    const unsigned lost_n = s->client.lost_n;
+        return pause_sender(s, a->retry_after_s == 0 ? PAUSE_FIRST_MS
+                                                     : (int64_t)a->retry_after_s * 1000);
+    const unsigned lost_n = s->client.unanswered_n;
     int64_t        ms = PAUSE_FIRST_MS;
     if (lost_n <= FAILURES_BORNE) return;
     log_line(LOG_INFO, "filing", "the court does not answer status=%d code=%s times=%u", a->status,
-             a->code, lost_n);
+             a->error_code, lost_n);
     for (unsigned i = FAILURES_BORNE + 1; i < lost_n && ms < PAUSE_MAX_MS; i++) ms *= 2;
     pause_sender(s, ms < PAUSE_MAX_MS ? ms : PAUSE_MAX_MS);
 }
@@ -59,17 +60,17 @@ bool filing_sender_is_paused(const struct filing_sender *s)
     return clock_monotonic_ms() < s->paused_until_ms;
 }
 
-/* --- after a restart -------------------------------------------------------------------------- */
+/* --- handling filings whose request was in flight when the process ended ---------------------- */
 
 struct in_flight_filings {
     size_t   n;
     int64_t *ids;
 };
 
-static enum gz_err collect_in_flight(void *ctx, const struct filing *f)
+static enum gz_err collect_in_flight_filing(void *ctx, const struct filing *f)
 {
     struct in_flight_filings *l = ctx;
-    const bool                asks = f->context.state != FILING_HELD || f->context.fence_s != 0;
+    const bool asks = f->context.state != FILING_HELD || f->context.in_flight_until_s != 0;
     if (f->due_s != 0 || !asks) return GZ_OK; /* no request was in flight */
     int64_t *ids = reallocarray(l->ids, l->n + 1, sizeof *ids);
     if (ids == NULL) return GZ_MEMORY;
@@ -78,105 +79,111 @@ static enum gz_err collect_in_flight(void *ctx, const struct filing *f)
     return GZ_OK;
 }
 
-enum gz_err filings_mark_unanswered(struct db *db)
+enum gz_err filings_mark_in_flight_as_unanswered(struct db *db)
 {
     static const enum filing_state waiting[] = {FILING_SENT, FILING_UNKNOWN, FILING_HELD};
     struct in_flight_filings       l = {0};
     enum gz_err                    e = GZ_OK;
     for (size_t i = 0; e == GZ_OK && i < COUNT_OF(waiting); i++)
-        e = filing_list_in_state(db, waiting[i], collect_in_flight, &l);
+        e = filing_list_in_state(db, waiting[i], collect_in_flight_filing, &l);
     for (size_t i = 0; e == GZ_OK && i < l.n; i++) {
-        struct website_filing_row on_site; /* filings through a website are left to the robots */
+        /* Skip filings made on a court's website; robots handle those */
+        struct website_filing_row on_site;
         e = website_filing_get(db, l.ids[i], &on_site);
         if (e == GZ_MISSING)
-            e = filing_commit_event(db, l.ids[i], (struct filing_event){.kind = FILING_LOST}, NULL);
+            e = filing_apply_event_and_commit(db, l.ids[i],
+                                              (struct filing_event){.kind = FILING_LOST}, NULL);
     }
     free(l.ids);
     return e;
 }
 
-/* --- a batch ---------------------------------------------------------------------------------- */
+/* --- sending a batch of filings --------------------------------------------------------------- */
 
-/* Filings whose JSON lines are sent in one request. */
-struct batch {
+/* A batch of filings that are sent to the court in one request, as one line of JSON each. */
+struct outgoing_filing_batch {
     size_t n;
     struct batched_filing {
         int64_t     id;
-        struct hash line;
-        /* The filing's byte range in the batch's text, including its line feed. */
-        size_t      from, to;
-        bool        has_files; /* all of the filing's files were uploaded */
-        /* The filing is outdated if its loan has a record after this number; 0: no check. */
-        uint64_t    seq;
-    } lines[SEND_TOGETHER_MAX];
-    struct buf text, body;
+        struct hash json_hash;
+        /* The byte range of this filing's line in `json_lines`, including its line feed. */
+        size_t      text_start, text_end;
+        bool        are_files_uploaded; /* all of the filing's files were uploaded */
+        /* The filing is outdated if its loan has a record after this sequence number; 0: no
+         * check. */
+        uint64_t    checked_record_seq;
+    } filings[SEND_TOGETHER_MAX];
+    struct buf json_lines, body;
 };
 
-static void free_batch(struct batch **b)
+static void outgoing_filing_batch_free(struct outgoing_filing_batch **b)
 {
     if (*b == NULL) return;
-    wiped_buf_fini(&(*b)->text);
+    wiped_buf_fini(&(*b)->json_lines);
     wiped_buf_fini(&(*b)->body);
     free(*b);
     *b = NULL;
 }
 
-/* Checks that the filing is not outdated. The background screening checks that too, but may be
- * minutes behind the records. */
-static enum gz_err hold_back_if_outdated(const struct filing_sender *s, const struct filing *f,
-                                         uint64_t *seq)
+/* Holds the filing back if new records of its loan have made its documents outdated. A periodic job
+ * makes the same check, but may lag behind the records by minutes. */
+static enum gz_err hold_back_filing_if_outdated(const struct filing_sender *s,
+                                                const struct filing        *f,
+                                                uint64_t                   *checked_record_seq)
 {
-    DEFER(litigation_release) struct litigation *l = NULL;
-    DEFER(buf_fini) struct buf                   why = {0};
-    if (s->suits == NULL) return GZ_OK;
-    TRY(litigation_acquire(s->suits, &l, &why));
-    return filing_is_suit_or_supplement(f) ? changed_filing_hold_if_outdated(l, f, seq)
-                                           : s->let_motion_go(l, f);
+    DEFER(litigation_context_release) struct litigation_context *l = NULL;
+    DEFER(buf_fini) struct buf                                   why = {0};
+    if (s->litigation_pool == NULL) return GZ_OK;
+    TRY(litigation_context_acquire(s->litigation_pool, &l, &why));
+    return filing_is_suit_or_supplement(f) ? filing_hold_back_if_outdated(l, f, checked_record_seq)
+                                           : s->hold_motion_if_outdated(l, f);
 }
 
-/* Handles a gateway's refusal of a large request. The documents are not at fault, so the filing
- * gets a task and is retried instead of being held. */
-static enum gz_err postpone_after_gateway_refusal(struct db *db, int64_t id)
+/* Postpones a filing after a gateway refused its request as too large. The documents are not at
+ * fault, so the filing is retried automatically, and staff get a task. */
+static enum gz_err postpone_filing_too_large_for_gateway(struct db *db, int64_t id)
 {
     DEFER(filing_fini) struct filing f = {0};
     const struct time                now = clock_now();
     const struct filing_todo         todo = {
-                .filing_id = id, .task = FILING_TASK_GATEWAY, .told_ms = now.s * 1000};
+                .filing_id = id, .task = FILING_TASK_GATEWAY, .raised_ms = now.s * 1000};
     DB_BEGIN(db);
     TRY(filing_get_by_id(db, id, &f));
     if (f.context.state == FILING_FILED || f.context.state == FILING_DROPPED) return GZ_OK;
     log_line(LOG_WARNING, "filing", "a gateway refuses so large a request status=413 reference=%s",
              f.reference);
     if (f.context.state == FILING_READY) f.due_s = now.s + GATEWAY_AGAIN_S;
-    TRY(filing_set(db, &f));
+    TRY(filing_update(db, &f));
     TRY(filing_todo_put(db, &todo));
     return db_commit(db);
 }
 
-/* Uploads a filing's files and adds its JSON line to the batch. GZ_BUSY: the court cannot take the
+/* Uploads a filing's files and appends its JSON to the batch. GZ_BUSY: the court cannot take the
  * files now and the filing stays queued, or the filing is outdated and was held back. */
-static enum gz_err add_to_batch(struct filing_sender *s, const struct filing *f, struct batch *b)
+static enum gz_err upload_files_and_add_to_batch(struct filing_sender *s, const struct filing *f,
+                                                 struct outgoing_filing_batch *b)
 {
     DEFER(court_answer_fini) struct court_answer answer = {0};
-    struct batched_filing                        line = {f->id, f->line, b->text.n, 0, false, 0};
-    TRY(hold_back_if_outdated(s, f, &line.seq));
-    TRY(upload_filing(&s->client, s->bank, s->db, f, s->limits, &answer, &line.has_files));
-    if (line.has_files)
-        TRY(upload_saved_status(&s->client, s->bank, s->db, f, s->limits.piece, &answer,
-                                &line.has_files));
-    if (answer.status != 0 || !line.has_files) filing_sender_check_answer(s, &answer);
+    struct batched_filing line = {f->id, f->line, b->json_lines.n, 0, false, 0};
+    TRY(hold_back_filing_if_outdated(s, f, &line.checked_record_seq));
+    TRY(upload_filing_files(&s->client, s->bank, s->db, f, s->limits, &answer,
+                            &line.are_files_uploaded));
+    if (line.are_files_uploaded)
+        TRY(lost_filing_upload_saved_status(&s->client, s->bank, s->db, f, s->limits.piece, &answer,
+                                            &line.are_files_uploaded));
+    if (answer.status != 0 || !line.are_files_uploaded) filing_sender_update_backoff(s, &answer);
     if (court_gateway_rejects_size(&answer)) {
-        TRY(postpone_after_gateway_refusal(s->db, f->id));
+        TRY(postpone_filing_too_large_for_gateway(s->db, f->id));
         return GZ_BUSY;
     }
     /* If the court refuses a file for good, send the filing anyway: the response then names the
      * file as a validation error. */
     const bool is_refused = answer.status == 400 || answer.status == 403 || answer.status == 413;
-    if (!line.has_files && !is_refused) return GZ_BUSY;
-    TRY(filing_decrypt_data(s->bank, s->db, f, &b->text));
-    TRY(buf_add_byte(&b->text, '\n'));
-    line.to = b->text.n;
-    b->lines[b->n++] = line;
+    if (!line.are_files_uploaded && !is_refused) return GZ_BUSY;
+    TRY(filing_decrypt_data(s->bank, s->db, f, &b->json_lines));
+    TRY(buf_add_byte(&b->json_lines, '\n'));
+    line.text_end = b->json_lines.n;
+    b->filings[b->n++] = line;
     return GZ_OK;
 }
 
@@ -184,32 +191,36 @@ static enum gz_err add_to_batch(struct filing_sender *s, const struct filing *f,
  * changed, or its loan has new records, since it was added to the batch. This runs just before the
  * request, because the time in which a request may still take effect (FILING_FENCE_S) counts from
  * here. */
-static enum gz_err begin_batch(struct filing_sender *s, struct batch *b)
+static enum gz_err mark_batch_sent_and_build_body(struct filing_sender         *s,
+                                                  struct outgoing_filing_batch *b)
 {
     size_t n = 0;
     DB_BEGIN(s->db);
     for (size_t i = 0; i < b->n; i++) {
         DEFER(filing_fini) struct filing f = {0};
-        const struct batched_filing      line = b->lines[i];
+        const struct batched_filing      line = b->filings[i];
         enum filing_action_kind          act;
-        struct newest_record             news = {0};
+        struct newest_loan_record        newest = {0};
         TRY(filing_get_by_id(s->db, line.id, &f));
-        if (line.seq != 0) TRY(newest_record_after(s->db, f.matter_id, line.seq, &news));
-        if (f.context.state != FILING_READY || !hash_eq(f.line, line.line) || news.seq != 0)
+        if (line.checked_record_seq != 0)
+            TRY(newest_suit_relevant_record_after(s->db, f.matter_id, line.checked_record_seq,
+                                                  &newest));
+        if (f.context.state != FILING_READY || !hash_eq(f.line, line.json_hash) || newest.seq != 0)
             continue;
-        TRY(filing_apply_event(s->db, &f, (struct filing_event){.kind = FILING_DUE}, NULL, &act,
-                               NULL));
+        TRY(filing_apply_event(s->db, &f, (struct filing_event){.kind = FILING_WAIT_OVER}, NULL,
+                               &act, NULL));
         assert(act == FILING_SEND);
-        TRY(buf_add(&b->body, bytes_slice(buf_bytes(&b->text), line.from, line.to)));
-        b->lines[n++] = line;
+        TRY(buf_add(&b->body,
+                    bytes_slice(buf_bytes(&b->json_lines), line.text_start, line.text_end)));
+        b->filings[n++] = line;
     }
     b->n = n;
     return db_commit(s->db);
 }
 
-/* Returns true if the only blocking errors are missing files, as when the court has discarded
- * earlier uploads. */
-static bool lacks_only_files(const json_t *errors)
+/* Returns true if the court rejected a filing only because files are missing, as happens when the
+ * court has discarded earlier uploads. Errors that do not block the filing are ignored. */
+static bool errors_are_only_missing_files(const json_t *errors)
 {
     size_t missing = 0, others = 0;
     JSON_EACH(e, errors) {
@@ -221,38 +232,38 @@ static bool lacks_only_files(const json_t *errors)
     return missing > 0 && others == 0;
 }
 
-static enum gz_err forget_uploads(struct db *db, int64_t id)
+static enum gz_err mark_files_not_uploaded(struct db *db, int64_t id)
 {
     DB_BEGIN(db);
-    TRY(filing_file_mark_none_uploaded(db, id));
+    TRY(filing_file_reset_upload_marks(db, id));
     return db_commit(db);
 }
 
-static enum gz_err apply_filing_result(struct filing_sender *s, int64_t id, bool had_files,
-                                       const json_t *result, unsigned after_s)
+static enum gz_err apply_court_result_to_filing(struct filing_sender *s, int64_t id, bool had_files,
+                                                const json_t *result, unsigned retry_after_s)
 {
-    const char         *said = json_string_value(json_object_get(result, "result"));
+    const char         *result_name = json_string_value(json_object_get(result, "result"));
     const json_t       *status = json_object_get(result, "status");
     const json_t       *errors = json_object_get(result, "errors");
     struct filing_event e = {.kind = FILING_LOST};
-    if (said == NULL) said = "";
-    if (status != NULL && strcmp(said, "conflict") != 0) {
-        const enum gz_err taken = filing_commit_status(s->client.court, s->db, status);
-        if (taken == GZ_OK) TRY(filing_end_task_about_loss(s->db, id));
+    if (result_name == NULL) result_name = "";
+    if (status != NULL && strcmp(result_name, "conflict") != 0) {
+        const enum gz_err taken = filing_apply_status_and_commit(s->client.court, s->db, status);
+        if (taken == GZ_OK) TRY(filing_close_lost_by_court_task(s->db, id));
         if (taken != GZ_MISMATCH && taken != GZ_MISSING) return taken;
-    } else if (strcmp(said, "conflict") == 0) e.kind = FILING_OTHER;
-    else if (strcmp(said, "busy") == 0)
-        e = (struct filing_event){.kind = FILING_REFUSED, .after_s = after_s};
-    else if (strcmp(said, "defects") == 0) e.kind = FILING_DEFECTS;
-    if (e.kind == FILING_DEFECTS && had_files && lacks_only_files(errors)) {
-        TRY(forget_uploads(s->db, id));
+    } else if (strcmp(result_name, "conflict") == 0) e.kind = FILING_CONTENT_CONFLICT;
+    else if (strcmp(result_name, "busy") == 0)
+        e = (struct filing_event){.kind = FILING_REFUSED, .retry_after_s = retry_after_s};
+    else if (strcmp(result_name, "defects") == 0) e.kind = FILING_DEFECTS;
+    if (e.kind == FILING_DEFECTS && had_files && errors_are_only_missing_files(errors)) {
+        TRY(mark_files_not_uploaded(s->db, id));
         e.kind = FILING_REFUSED;
     }
-    return filing_commit_event(s->db, id, e, errors);
+    return filing_apply_event_and_commit(s->db, id, e, errors);
 }
 
 /* Returns the court's result for the filing at index i of the batch, or NULL if there is none. */
-static const json_t *result_of(const json_t *results, size_t i)
+static const json_t *court_result_for_batch_index(const json_t *results, size_t i)
 {
     for (size_t k = 0; k < json_array_size(results); k++) {
         const json_t *r = json_array_get(results, (i + k) % json_array_size(results));
@@ -261,45 +272,51 @@ static const json_t *result_of(const json_t *results, size_t i)
     return NULL;
 }
 
-static enum gz_err apply_filing_results(struct filing_sender *s, const struct batch *b,
-                                        const struct court_answer *a)
+static enum gz_err apply_court_results_to_batch(struct filing_sender               *s,
+                                                const struct outgoing_filing_batch *b,
+                                                const struct court_answer          *a)
 {
     const json_t *results = json_object_get(a->body, "results");
     for (size_t i = 0; i < b->n; i++) {
-        const struct batched_filing *l = &b->lines[i];
+        const struct batched_filing *l = &b->filings[i];
         if (a->outcome == COURT_DONE)
-            TRY(apply_filing_result(s, l->id, l->has_files, result_of(results, i), a->after_s));
-        else TRY(filing_commit_event(s->db, l->id, filing_event_of_court_answer(a), NULL));
-        if (court_gateway_rejects_size(a)) TRY(postpone_after_gateway_refusal(s->db, l->id));
+            TRY(apply_court_result_to_filing(s, l->id, l->are_files_uploaded,
+                                             court_result_for_batch_index(results, i),
+                                             a->retry_after_s));
+        else
+            TRY(filing_apply_event_and_commit(s->db, l->id, filing_event_of_court_answer(a), NULL));
+        if (court_gateway_rejects_size(a)) TRY(postpone_filing_too_large_for_gateway(s->db, l->id));
     }
     return GZ_OK;
 }
 
-static enum gz_err send_batch(struct filing_sender *s, struct batch *b)
+static enum gz_err send_filing_batch(struct filing_sender *s, struct outgoing_filing_batch *b)
 {
     DEFER(court_answer_fini) struct court_answer a = {0};
     if (b->n == 0) return GZ_OK;
-    TRY(begin_batch(s, b));
+    TRY(mark_batch_sent_and_build_body(s, b));
     if (b->n == 0) return GZ_OK;
-    const enum gz_err e =
-        court_call(&s->client, "/v1/filings", "application/x-ndjson", buf_bytes(&b->body), &a);
+    const enum gz_err e = court_api_send_request(&s->client, "/v1/filings", "application/x-ndjson",
+                                                 buf_bytes(&b->body), &a);
     if (e != GZ_OK) a.outcome = COURT_DENIED; /* the request was never sent */
-    else filing_sender_check_answer(s, &a);
-    TRY(apply_filing_results(s, b, &a));
+    else filing_sender_update_backoff(s, &a);
+    TRY(apply_court_results_to_batch(s, b, &a));
     return e;
 }
 
-/* --- querying uncertain filings --------------------------------------------------------------- */
+/* --- querying filings whose response was lost ------------------------------------------------- */
 
-static enum gz_err begin_status_query(struct db *db, int64_t id, enum filing_action_kind *act)
+static enum gz_err begin_filing_status_query(struct db *db, int64_t id,
+                                             enum filing_action_kind *act)
 {
     DEFER(filing_fini) struct filing f = {0};
     *act = FILING_WAIT;
     DB_BEGIN(db);
     TRY(filing_get_by_id(db, id, &f));
-    /* The filing will be sent in a batch, so needs no query. */
+    /* A queued filing will be sent in a batch, so its status need not be queried. */
     if (f.context.state == FILING_READY) return GZ_OK;
-    TRY(filing_apply_event(db, &f, (struct filing_event){.kind = FILING_DUE}, NULL, act, NULL));
+    TRY(filing_apply_event(db, &f, (struct filing_event){.kind = FILING_WAIT_OVER}, NULL, act,
+                           NULL));
     return db_commit(db);
 }
 
@@ -308,51 +325,53 @@ static enum gz_err query_filing_status(struct filing_sender *s, const struct fil
     DEFER(court_answer_fini) struct court_answer a = {0};
     enum filing_action_kind                      act;
     char                                         target[128];
-    TRY(begin_status_query(s->db, f->id, &act));
+    TRY(begin_filing_status_query(s->db, f->id, &act));
     if (act != FILING_QUERY) return GZ_OK;
     (void)snprintf(target, sizeof target, "/v1/filings/%s", f->reference);
-    const enum gz_err sent = court_call(&s->client, target, NULL, (struct bytes){0}, &a);
-    if (sent != GZ_OK) a.outcome = COURT_LOST;
-    else filing_sender_check_answer(s, &a);
+    const enum gz_err sent =
+        court_api_send_request(&s->client, target, NULL, (struct bytes){0}, &a);
+    if (sent != GZ_OK) a.outcome = COURT_NO_ANSWER;
+    else filing_sender_update_backoff(s, &a);
     if (a.outcome == COURT_DONE) {
-        const enum gz_err e = filing_commit_status(s->client.court, s->db, a.body);
-        if (e == GZ_OK) TRY(filing_end_task_about_loss(s->db, f->id));
+        const enum gz_err e = filing_apply_status_and_commit(s->client.court, s->db, a.body);
+        if (e == GZ_OK) TRY(filing_close_lost_by_court_task(s->db, f->id));
         if (e != GZ_MISMATCH && e != GZ_MISSING) return e;
-        a.outcome = COURT_LOST;
+        a.outcome = COURT_NO_ANSWER;
     }
-    return filing_commit_event(s->db, f->id, filing_event_of_court_answer(&a), NULL);
+    return filing_apply_event_and_commit(s->db, f->id, filing_event_of_court_answer(&a), NULL);
 }
 
 /* Postpones a filing that cannot be sent, for example because a document is unreadable, and raises
  * a task and an alarm. Other filings are not blocked. */
-static enum gz_err postpone_filing(struct db *db, const struct filing *read, enum gz_err why)
+static enum gz_err postpone_unsendable_filing(struct db *db, const struct filing *filing,
+                                              enum gz_err cause)
 {
     DEFER(filing_fini) struct filing f = {0};
     const struct time                now = clock_now();
     const struct filing_todo         stuck = {
-                .filing_id = read->id, .task = FILING_TASK_STUCK, .told_ms = now.s * 1000};
+                .filing_id = filing->id, .task = FILING_TASK_STUCK, .raised_ms = now.s * 1000};
     alarm_raise(ALARM_FILING_STUCK, "", "filing", "it cannot be sent: %s reference=%s",
-                err_name(why), read->reference);
+                err_name(cause), filing->reference);
     DB_BEGIN(db);
-    TRY(filing_get_by_id(db, read->id, &f));
+    TRY(filing_get_by_id(db, filing->id, &f));
     f.due_s = now.s + FILING_WAIT_MAX_S;
-    TRY(filing_set(db, &f));
+    TRY(filing_update(db, &f));
     TRY(filing_todo_put(db, &stuck));
     return db_commit(db);
 }
 
-/* --- a round ---------------------------------------------------------------------------------- */
+/* --- sending all filings that are due --------------------------------------------------------- */
 
 enum gz_err filings_send(struct filing_sender *s)
 {
-    DEFER(free_batch) struct batch *b = calloc(1, sizeof *b);
-    int64_t                         ids[SEND_TOGETHER_MAX];
-    size_t                          n;
-    enum gz_err                     e = GZ_OK;
-    bool                            lacks_originals = false;
+    DEFER(outgoing_filing_batch_free) struct outgoing_filing_batch *b = calloc(1, sizeof *b);
+    int64_t                                                         ids[SEND_TOGETHER_MAX];
+    size_t                                                          n;
+    enum gz_err                                                     e = GZ_OK;
+    bool                                                            lacks_originals = false;
     if (b == NULL) return GZ_MEMORY;
-    if (s->has_lost_answers) TRY(filings_mark_unanswered(s->db));
-    s->has_lost_answers = false;
+    if (s->may_have_lost_responses) TRY(filings_mark_in_flight_as_unanswered(s->db));
+    s->may_have_lost_responses = false;
     const int64_t begun_ms = clock_monotonic_ms();
     TRY(filing_list_due_ids(s->db, clock_now().s, ids, s->limits.lines, &n));
     for (size_t i = 0; e == GZ_OK && i < n && !filing_sender_is_paused(s); i++) {
@@ -361,15 +380,17 @@ enum gz_err filings_send(struct filing_sender *s)
         const bool is_late = b->n > 0 && clock_monotonic_ms() - begun_ms > GATHER_MS;
         /* If the batch is full or has waited long enough, the remaining filings wait for the next
          * call. */
-        if (is_late || b->text.n + f.sealed.n > s->limits.batch) break;
-        e = f.context.state == FILING_READY ? add_to_batch(s, &f, b) : query_filing_status(s, &f);
-        s->has_lost_answers |= e != GZ_OK && f.context.state != FILING_READY;
+        if (is_late || b->json_lines.n + f.sealed.n > s->limits.batch) break;
+        e = f.context.state == FILING_READY ? upload_files_and_add_to_batch(s, &f, b)
+                                            : query_filing_status(s, &f);
+        s->may_have_lost_responses |= e != GZ_OK && f.context.state != FILING_READY;
         lacks_originals |= e == GZ_BUSY && object_store_trouble() != NULL;
         if (e == GZ_BUSY) e = GZ_OK; /* the other filings may still succeed */
-        if (e != GZ_OK && e != GZ_MEMORY && e != GZ_IO) e = postpone_filing(s->db, &f, e);
+        if (e != GZ_OK && e != GZ_MEMORY && e != GZ_IO)
+            e = postpone_unsendable_filing(s->db, &f, e);
     }
-    const enum gz_err sent = filing_sender_is_paused(s) ? GZ_OK : send_batch(s, b);
-    s->has_lost_answers |= sent != GZ_OK;
+    const enum gz_err sent = filing_sender_is_paused(s) ? GZ_OK : send_filing_batch(s, b);
+    s->may_have_lost_responses |= sent != GZ_OK;
     /* The storage of evidence files is failing. The affected filings stay queued, so pause before
      * retrying. */
     if (lacks_originals) pause_sender(s, PAUSE_FIRST_MS);

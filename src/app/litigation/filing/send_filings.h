@@ -1,12 +1,12 @@
-/* Sends queued filings to the court's API: it uploads their files, sends their JSON lines in
- * batches, and queries those whose response was lost. Each filing's state is stored before its
- * request is sent, so a crash can leave the outcome unknown but never files a suit twice. Use from
- * one thread only. */
+/* Sends queued filings to the court's API. It uploads their files, sends the filings in batches
+ * with one line of JSON each, and asks for the status of those whose response was lost. Each
+ * filing's state is stored before its request is sent, so a crash can leave the outcome unknown but
+ * never files a suit twice. Use from one thread only. */
 #pragma once
 #include "app/bank.h"
 #include "app/litigation/filing/court_client.h"
-#include "app/litigation/filing/court_rules.h"
-#include "app/litigation/litigation_pool.h"
+#include "app/litigation/filing/court_filing_rules.h"
+#include "app/litigation/litigation_context_pool.h"
 #include "store/litigation/filing.h"
 
 enum { SEND_TOGETHER_MAX = 1000 };
@@ -14,27 +14,31 @@ enum { SEND_TOGETHER_MAX = 1000 };
 struct filing_sender {
     const struct bank      *bank;
     struct db              *db;
-    /* Gives access to the suits, to check documents against new records before sending. NULL: no
-     * check. */
-    struct litigation_pool *suits;
+    /* Used before sending, to check that the loan has no new records that make a filing's documents
+     * outdated. If NULL, that check is skipped. */
+    struct litigation_pool *litigation_pool;
     struct court_client     client;
     struct court_limits     limits;
-    int64_t                 rules_due_ms; /* when to fetch the rules again, by clock_monotonic_ms */
+    /* When to fetch the court's filing rules again (clock_monotonic_ms) */
+    int64_t                 next_rules_fetch_ms;
     /* No requests are sent until this time, because the court is failing or refusing them. */
     int64_t                 paused_until_ms;
-    /* A response may not have been stored, so filings_mark_unanswered must run first. */
-    bool                    has_lost_answers;
-    /* Holds back a motion's filing if it is outdated. Points to motion_hold_if_outdated, whose
-     * header this module may not include. Set this whenever `suits` is set. */
-    enum gz_err (*let_motion_go)(const struct litigation *l, const struct filing *f);
+    /* Set if a response from the court may not have been stored.
+     * filings_mark_in_flight_as_unanswered must then run before anything more is sent. */
+    bool                    may_have_lost_responses;
+    /* Callback that holds back a motion's filing if it is outdated. It points to
+     * motion_hold_filing_if_outdated, whose header this module may not include. Set it whenever
+     * `litigation_pool` is set. */
+    enum gz_err (*hold_motion_if_outdated)(const struct litigation_context *l,
+                                           const struct filing             *f);
 };
 
 /* Marks the requests that were in flight when the process ended as unanswered. Call this before the
  * first filings_send. */
-enum gz_err filings_mark_unanswered(struct db *db);
+enum gz_err filings_mark_in_flight_as_unanswered(struct db *db);
 /* Sends or queries the filings that are due. A paused sender does nothing. */
 enum gz_err filings_send(struct filing_sender *s);
 /* Pauses the sender or updates alarms if a response shows that the court is failing or refusing.
  * Call this after each request to the court. */
-void        filing_sender_check_answer(struct filing_sender *s, const struct court_answer *a);
+void        filing_sender_update_backoff(struct filing_sender *s, const struct court_answer *a);
 bool        filing_sender_is_paused(const struct filing_sender *s);

@@ -4,11 +4,11 @@
 #include <string.h>
 
 #include "app/error_advice.h"
-#include "app/litigation/filing/filing_json.h"
+#include "app/litigation/filing/court_filing_json.h"
 #include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 
 enum { PATH_PARTS = 3, NAME_SIZE = 64, PHONE_DIGITS = 11, DIVISION_AT = 2 };
 
@@ -36,7 +36,7 @@ static const struct {
     {"81", "香港特别行政区", "香港"},   {"82", "澳门特别行政区", "澳门"},
 };
 
-static size_t count_characters(struct bytes text)
+static size_t count_form_characters(struct bytes text)
 {
     size_t n = 0;
     /* A line break counts as two characters, because browsers submit it as CR LF. */
@@ -44,7 +44,7 @@ static size_t count_characters(struct bytes text)
     return n;
 }
 
-/* --- rows ------------------------------------------------------------------------------------- */
+/* --- copying the suit's data into the form's values ------------------------------------------- */
 
 static json_t *get_or_create_list_item(json_t *list, size_t number)
 {
@@ -55,7 +55,7 @@ static json_t *get_or_create_list_item(json_t *list, size_t number)
 /* Stores a value of the website's form under its dotted key. "被告.2.民族" is the field 民族
  * (ethnic group) of the second item in the list 被告 (defendants). A key that ends in ".简" is a
  * short form, which replaces the full text only if that is too long. */
-static enum gz_err put_row(json_t *out, struct bytes key, json_t *value)
+static enum gz_err set_form_value_by_dotted_key(json_t *out, struct bytes key, json_t *value)
 {
     char     name[NAME_SIZE * PATH_PARTS];
     uint64_t number = 0;
@@ -66,7 +66,7 @@ static enum gz_err put_row(json_t *out, struct bytes key, json_t *value)
     *rest++ = 0;
     char *member = strchr(rest, '.');
     if (member == NULL) {
-        const bool is_long = count_characters(json_member_bytes(out, name)) > SITE_TEXT_MAX;
+        const bool is_long = count_form_characters(json_member_bytes(out, name)) > SITE_TEXT_MAX;
         return !is_long || json_object_set(out, name, value) == 0 ? GZ_OK : GZ_MEMORY;
     }
     *member++ = 0;
@@ -76,21 +76,21 @@ static enum gz_err put_row(json_t *out, struct bytes key, json_t *value)
     return json_object_set(one, member, value) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-static enum gz_err read_rows(struct opened_suit *s, json_t *out)
+static enum gz_err read_suit_into_form_values(struct parsed_suit *s, json_t *out)
 {
     struct paper complaint, rows;
-    TRY(suit_paper_rows(s, PAPER_COMPLAINT, &complaint));
-    TRY(suit_paper_rows(s, PAPER_SITE, &rows));
+    TRY(suit_build_document_content(s, PAPER_COMPLAINT, &complaint));
+    TRY(suit_build_document_content(s, PAPER_SITE, &rows));
     for (size_t i = 0; i < rows.rows_n; i++) {
-        DEFER(json_unref) json_t *value = filing_form_row_value(&complaint, &rows.rows[i]);
-        if (value != NULL) TRY(put_row(out, rows.rows[i].cells[0], value));
+        DEFER(json_unref) json_t *value = filing_form_field_value(&complaint, &rows.rows[i]);
+        if (value != NULL) TRY(set_form_value_by_dotted_key(out, rows.rows[i].cells[0], value));
     }
     return GZ_OK;
 }
 
-/* --- addresses -------------------------------------------------------------------------------- */
+/* --- adding the province to addresses --------------------------------------------------------- */
 
-static const char *province_of(struct bytes address)
+static const char *province_of_address(struct bytes address)
 {
     for (size_t i = 0; i < COUNT_OF(provinces); i++)
         if (bytes_starts(address, bytes_str(provinces[i].name))) return provinces[i].name;
@@ -107,7 +107,7 @@ static size_t city_prefix_length(struct bytes address)
  * NULL. */
 static const char *province_if_same_city(struct bytes address, struct bytes other)
 {
-    const char  *province = province_of(other);
+    const char  *province = province_of_address(other);
     const size_t city = city_prefix_length(address);
     if (province == NULL || city == 0) return NULL;
     const struct bytes rest = bytes_slice(other, strlen(province), other.n);
@@ -117,25 +117,25 @@ static const char *province_if_same_city(struct bytes address, struct bytes othe
 /* Given the text that follows a province's short name in an address, returns true if that name
  * really means the province. For example, 吉林市 is a city in the province 吉林省, and the
  * prefecture 海南藏族自治州 is not in the province 海南省. */
-static bool short_name_means_province(struct bytes rest)
+static bool short_name_means_province(struct bytes text_after_name)
 {
     static const char *const others[] = {"市", "州", "藏族", "蒙古族", "县"};
     for (size_t i = 0; i < COUNT_OF(others); i++)
-        if (bytes_starts(rest, bytes_str(others[i]))) return false;
+        if (bytes_starts(text_after_name, bytes_str(others[i]))) return false;
     return true;
 }
 
 /* Prefixes an address with its province if that can be inferred. Courts require it, but records
  * often begin with the city. */
-static enum gz_err add_province_to_address(const json_t *application, json_t *party,
-                                           const char *member, const char *code_member)
+static enum gz_err add_province_to_address(const json_t *form, json_t *party,
+                                           const char *address_field, const char *credit_code_field)
 {
-    const struct bytes address = json_member_bytes(party, member),
-                       code = json_member_bytes(party, code_member);
-    const json_t *parties = json_object_get(application, "被告");
+    const struct bytes address = json_member_bytes(party, address_field),
+                       code = json_member_bytes(party, credit_code_field);
+    const json_t *parties = json_object_get(form, "被告");
     struct bytes  rest = address;
     const char   *province = NULL;
-    if (address.n == 0 || province_of(address) != NULL) return GZ_OK;
+    if (address.n == 0 || province_of_address(address) != NULL) return GZ_OK;
     for (size_t i = 0; i < COUNT_OF(provinces); i++)
         if (bytes_starts(address, bytes_str(provinces[i].brief))) {
             const struct bytes behind = bytes_slice(address, strlen(provinces[i].brief), address.n);
@@ -144,7 +144,7 @@ static enum gz_err add_province_to_address(const json_t *application, json_t *pa
                 province = provinces[i].name;
         }
     if (province == NULL)
-        province = province_if_same_city(address, json_member_bytes(application, "原告住所"));
+        province = province_if_same_city(address, json_member_bytes(form, "原告住所"));
     for (size_t i = 0; province == NULL && i < json_array_size(parties); i++)
         province = province_if_same_city(address,
                                          json_member_bytes(json_array_get(parties, i), "被告住所"));
@@ -154,10 +154,10 @@ static enum gz_err add_province_to_address(const json_t *application, json_t *pa
         if (memcmp(code.p + DIVISION_AT, provinces[i].code, 2) == 0) province = provinces[i].name;
     if (province == NULL) return GZ_OK;
     json_t *whole = json_sprintf("%s%.*s", province, (int)rest.n, (const char *)rest.p);
-    return json_put(party, member, whole);
+    return json_put(party, address_field, whole);
 }
 
-/* --- parties ---------------------------------------------------------------------------------- */
+/* --- normalising the parties' form fields ----------------------------------------------------- */
 
 /* Returns true if the name has a rare character (生僻字), outside the basic CJK range. Court
  * websites must be told about those. */
@@ -173,42 +173,43 @@ static bool has_rare_character(struct bytes name)
 }
 
 /* Normalises a party's name: removes spaces and makes brackets full-width. */
-static enum gz_err normalise_party_name(json_t *party, const char *member)
+static enum gz_err normalise_party_name(json_t *party, const char *field)
 {
     DEFER(buf_fini) struct buf name = {0};
-    const struct bytes         text = json_member_bytes(party, member);
+    const struct bytes         text = json_member_bytes(party, field);
     for (size_t i = 0; i < text.n; i++) {
         if (text.p[i] == '(') TRY(buf_add_str(&name, "（"));
         else if (text.p[i] == ')') TRY(buf_add_str(&name, "）"));
         else if (text.p[i] != ' ') TRY(buf_add_byte(&name, text.p[i]));
     }
     if (name.n == 0) return GZ_OK;
-    return json_put(party, member, json_stringn((const char *)name.p, name.n));
+    return json_put(party, field, json_stringn((const char *)name.p, name.n));
 }
 
-static enum gz_err normalise_defendant_fields(const json_t *application, json_t *party)
+static enum gz_err normalise_defendant_fields(const json_t *form, json_t *party)
 {
     const struct bytes people = json_member_bytes(party, "民族");
     TRY(normalise_party_name(party, "被告名称"));
-    TRY(add_province_to_address(application, party, "被告住所", "被告信用代码"));
+    TRY(add_province_to_address(form, party, "被告住所", "被告信用代码"));
     if (has_rare_character(json_member_bytes(party, "被告名称")))
         json_object_set_new(party, "生僻字", json_string("是"));
-    /* Some sites list only the larger ethnic groups, so add 其他 (other) as a fallback. */
+    /* Some courts' websites list only the larger ethnic groups, so add 其他 (other) as a
+     * fallback. */
     if (people.n > 0)
         json_object_set_new(party, "民族",
                             json_sprintf("%.*s|其他", (int)people.n, (const char *)people.p));
     return GZ_OK;
 }
 
-static enum gz_err set_defendant_name_list(json_t *application)
+static enum gz_err set_defendant_name_list(json_t *form)
 {
     DEFER(buf_fini) struct buf names = {0};
-    const json_t              *parties = json_object_get(application, "被告");
+    const json_t              *parties = json_object_get(form, "被告");
     for (size_t i = 0; i < json_array_size(parties); i++) {
         if (i > 0) TRY(buf_add_str(&names, "、"));
         TRY(buf_add(&names, json_member_bytes(json_array_get(parties, i), "被告名称")));
     }
-    return json_put(application, "被告名单", json_stringn((const char *)names.p, names.n));
+    return json_put(form, "被告名单", json_stringn((const char *)names.p, names.n));
 }
 
 static bool is_mobile_number(struct bytes phone)
@@ -218,59 +219,60 @@ static bool is_mobile_number(struct bytes phone)
     return digits == phone.n && phone.n == PHONE_DIGITS && phone.p[0] == '1';
 }
 
-/* Chooses the agent who gets the court's text messages: the first with a mobile number that differs
- * from that of the plaintiff's head. */
-static enum gz_err choose_agent_for_text_messages(json_t *application, struct buf *why)
+/* Chooses the bank's litigation agent who receives the court's text messages. That is the first
+ * agent whose mobile number differs from that of the plaintiff's head (负责人). */
+static enum gz_err choose_agent_for_sms(json_t *form, struct buf *why)
 {
-    const json_t      *agents = json_object_get(application, "代理人");
-    const struct bytes head = json_member_bytes(application, "负责人电话");
+    const json_t      *agents = json_object_get(form, "代理人");
+    const struct bytes head = json_member_bytes(form, "负责人电话");
     JSON_EACH(agent, agents) {
         const struct bytes phone = json_member_bytes(agent, "代理人电话");
         if (!is_mobile_number(phone) || bytes_eq(phone, head)) continue;
-        if (json_object_update(application, agent) != 0) return GZ_MEMORY;
-        json_object_del(application, "代理人");
+        if (json_object_update(form, agent) != 0) return GZ_MEMORY;
+        json_object_del(form, "代理人");
         return GZ_OK;
     }
     return buf_add_str(why, "代理人须使用本人手机号码，不能与负责人的相同；");
 }
 
-/* --- what a site would refuse ----------------------------------------------------------------- */
+/* --- checking for values that a court's website would reject ---------------------------------- */
 
-static enum gz_err check_party(const json_t *party, struct buf *why)
+static enum gz_err check_defendant_form_fields(const json_t *party, struct buf *why)
 {
     const struct bytes name = json_member_bytes(party, "被告名称");
     const int          n = (int)name.n;
     const char        *who = (const char *)name.p;
     if (!is_mobile_number(json_member_bytes(party, "被告电话")))
         TRY(buf_addf(why, "%.*s缺少 11 位手机号码；", n, who));
-    if (province_of(json_member_bytes(party, "被告住所")) == NULL)
+    if (province_of_address(json_member_bytes(party, "被告住所")) == NULL)
         TRY(buf_addf(why, "%.*s的住所未写明省份；", n, who));
     return GZ_OK;
 }
 
-static enum gz_err check_application(const json_t *application, struct buf *why)
+static enum gz_err check_website_form_values(const json_t *form, struct buf *why)
 {
     static const char *const texts[] = {"诉讼请求", "事实与理由"};
-    JSON_EACH(party, json_object_get(application, "被告")) TRY(check_party(party, why));
+    JSON_EACH(party, json_object_get(form, "被告")) TRY(check_defendant_form_fields(party, why));
     for (size_t i = 0; i < COUNT_OF(texts); i++)
-        if (count_characters(json_member_bytes(application, texts[i])) > SITE_TEXT_MAX)
+        if (count_form_characters(json_member_bytes(form, texts[i])) > SITE_TEXT_MAX)
             TRY(buf_addf(why, "%s超过 %d 字，超出网站上限：请到立案窗口提交；", texts[i],
                          SITE_TEXT_MAX));
     return GZ_OK;
 }
 
-enum gz_err website_form_values_make(struct opened_suit *s, json_t **out, struct buf *why)
+enum gz_err website_form_values_make(struct parsed_suit *s, json_t **out, struct buf *why)
 {
-    DEFER(json_unref) json_t *application = json_object();
+    DEFER(json_unref) json_t *form = json_object();
     const size_t              before = why->n;
-    TRY(read_rows(s, application));
-    json_t *parties = json_object_get(application, "被告");
-    TRY(add_province_to_address(application, application, "原告住所", "原告信用代码"));
-    JSON_EACH(party, parties) TRY(normalise_defendant_fields(application, party));
-    TRY(set_defendant_name_list(application));
-    TRY(choose_agent_for_text_messages(application, why));
-    TRY(check_application(application, why));
-    if (why->n > before) return refuse(why, GZ_CONFLICT, advice_text_for_web(ADVICE_MEND_FOR_SITE));
-    *out = json_incref(application);
+    TRY(read_suit_into_form_values(s, form));
+    json_t *parties = json_object_get(form, "被告");
+    TRY(add_province_to_address(form, form, "原告住所", "原告信用代码"));
+    JSON_EACH(party, parties) TRY(normalise_defendant_fields(form, party));
+    TRY(set_defendant_name_list(form));
+    TRY(choose_agent_for_sms(form, why));
+    TRY(check_website_form_values(form, why));
+    if (why->n > before)
+        return refuse(why, GZ_CONFLICT, advice_text_for_web(ADVICE_CORRECT_FOR_WEBSITE));
+    *out = json_incref(form);
     return GZ_OK;
 }

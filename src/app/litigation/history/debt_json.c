@@ -1,10 +1,10 @@
 #include "app/litigation/history/debt_json.h"
 
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 
 static const struct {
-    const char *code, *says;
+    const char *code, *explanation;
 } debt_bases[] = {
     [DEBT_UNKNOWN] = {"unknown", "现有记录不足以计算欠款。"},
     [DEBT_CONTRACT] = {"contract", "按合同计算逾期借据的欠款，利息计至前一日，不含诉讼费。"},
@@ -19,7 +19,7 @@ static struct loan_debt debt_or_unknown(const struct loan_history *h, const char
                                         struct date day)
 {
     struct loan_debt d;
-    return loan_debt_on(h, (struct debt_scope){.suit = suit}, day, &d) == GZ_OK
+    return loan_debt_on_day(h, (struct debt_suit_and_party_filter){.suit = suit}, day, &d) == GZ_OK
                ? d
                : (struct loan_debt){.basis = DEBT_UNKNOWN};
 }
@@ -29,33 +29,34 @@ static bool is_debt_total_known(const struct loan_debt *d)
     return d->basis != DEBT_UNKNOWN && !d->is_all_sold;
 }
 
-struct optional_amount debt_total(const struct loan_history *h, const char *suit, struct date day)
+struct optional_amount debt_total_owed_on_day(const struct loan_history *h, const char *suit,
+                                              struct date day)
 {
     const struct loan_debt d = debt_or_unknown(h, suit, day);
     return is_debt_total_known(&d) ? (struct optional_amount){true, money_of_fen(d.sums.total)}
                                    : (struct optional_amount){0};
 }
 
-/* --- parts ------------------------------------------------------------------------------------ */
+/* --- splitting a debt into its components ----------------------------------------------------- */
 
 /* Splits a debt into named parts that add up to the total. Courts often award penalty and compound
  * interest in one sum with the interest, so the three are one part. */
-static struct debt_parts parts_of_debt(const struct judgment_debt *s)
+static struct debt_components split_debt_into_components(const struct judgment_debt *s)
 {
-    return (struct debt_parts){
-        {{"本金", s->left[OWED_PRINCIPAL]},
-         {"利息（含罚息、复利）", s->left[OWED_INTEREST] + s->left[OWED_PENALTY]},
-         {"违约金", s->left[OWED_DAMAGES] + s->left[OWED_LATE]},
-         {"迟延履行期间的加倍利息", s->left[OWED_DELAY]},
-         {"实现债权的费用", s->left[OWED_COSTS]},
-         {"诉讼费", s->left[OWED_FEE]}}};
+    return (struct debt_components){
+        {{"本金", s->balances[OWED_PRINCIPAL]},
+         {"利息（含罚息、复利）", s->balances[OWED_INTEREST] + s->balances[OWED_PENALTY]},
+         {"违约金", s->balances[OWED_DAMAGES] + s->balances[OWED_LATE_PENALTY]},
+         {"迟延履行期间的加倍利息", s->balances[OWED_DELAY_INTEREST]},
+         {"实现债权的费用", s->balances[OWED_COSTS]},
+         {"诉讼费", s->balances[OWED_COURT_FEE]}}};
 }
 
 enum gz_err debt_append_breakdown_text(const struct loan_debt *d, struct buf *out)
 {
-    const struct debt_parts parts = parts_of_debt(&d->sums);
-    const size_t            begin = out->n;
-    for (const struct debt_part *p = parts.all; p < parts.all + DEBT_PARTS; p++) {
+    const struct debt_components parts = split_debt_into_components(&d->sums);
+    const size_t                 begin = out->n;
+    for (const struct debt_component *p = parts.all; p < parts.all + DEBT_PARTS; p++) {
         if (p->fen == 0) continue;
         TRY(buf_add_all(out, out->n > begin ? "、" : "", p->name));
         TRY(money_add_grouped(money_of_fen(p->fen), out));
@@ -66,20 +67,20 @@ enum gz_err debt_append_breakdown_text(const struct loan_debt *d, struct buf *ou
 
 static json_t *debt_breakdown_json(const struct loan_debt *d)
 {
-    const struct debt_parts parts = parts_of_debt(&d->sums);
-    json_t                 *list = json_array();
-    for (const struct debt_part *p = parts.all; p < parts.all + DEBT_PARTS; p++)
+    const struct debt_components parts = split_debt_into_components(&d->sums);
+    json_t                      *list = json_array();
+    for (const struct debt_component *p = parts.all; p < parts.all + DEBT_PARTS; p++)
         if (p->fen != 0 && is_debt_total_known(d))
             json_array_append_new(list, json_pack("{s:s, s:o}", "name", p->name, "amount",
                                                   json_of_money(money_of_fen(p->fen))));
     return list;
 }
 
-/* --- the statement ---------------------------------------------------------------------------- */
+/* --- describing a debt as JSON and text ------------------------------------------------------- */
 
-static json_t *true_or_absent(bool is_so)
+static json_t *json_true_or_null_pointer(bool flag)
 {
-    return is_so ? json_true() : NULL;
+    return flag ? json_true() : NULL;
 }
 
 /* Returns the date for which the debt was calculated. Contractual amounts are as of the history's
@@ -87,7 +88,7 @@ static json_t *true_or_absent(bool is_so)
 static struct date debt_calculation_date(const struct loan_history *h, const struct loan_debt *d,
                                          struct date day)
 {
-    return loan_sums_total(d->contract) > 0 ? h->day : day;
+    return loan_sums_total(d->contract_debt) > 0 ? h->day : day;
 }
 
 static json_t *debt_summary_json(const struct loan_history *h, const struct loan_debt *d,
@@ -96,9 +97,10 @@ static json_t *debt_summary_json(const struct loan_history *h, const struct loan
     return json_pack("{s:s, s:o, s:o*, s:o*, s:o*, s:o*}", "basis", debt_bases[d->basis].code, "on",
                      json_of_date(debt_calculation_date(h, d, day)), "total",
                      is_debt_total_known(d) ? json_of_money(money_of_fen(d->sums.total)) : NULL,
-                     "is_estimate", true_or_absent(d->is_estimate || d->is_doubtful), "is_sold",
-                     true_or_absent(d->is_all_sold), "is_written_off",
-                     true_or_absent(d->is_written_off));
+                     "is_estimate",
+                     json_true_or_null_pointer(d->is_estimate || d->has_unreliable_records),
+                     "is_sold", json_true_or_null_pointer(d->is_all_sold), "is_written_off",
+                     json_true_or_null_pointer(d->is_written_off));
 }
 
 json_t *debt_brief_json(const struct loan_history *h, const char *suit, struct date day)
@@ -113,46 +115,49 @@ static enum gz_err explain_debt(const struct loan_history *h, const struct loan_
     const char *suit = loan_newest_suit_reference(h);
     if (d->is_all_sold) return buf_add_str(out, "债权已转让，欠款请向受让人核对。");
     if (d->basis == DEBT_UNKNOWN && suit != NULL &&
-        (judgment_is_known(h, suit) || loan_history_suit(h, suit)->is_end_unknown))
+        (suit_has_known_decision(h, suit) ||
+         loan_history_suit_by_reference(h, suit)->is_end_unknown))
         return buf_add_str(out, "裁判结果或判项尚未登记，欠款以裁判文书为准。");
-    if (d->is_plan_kept && d->sums.total == 0)
+    if (d->is_plan_fulfilled && d->sums.total == 0)
         return buf_add_str(out, "和解方案已履行完毕，借款人和保证人均无欠款。");
-    TRY(buf_add_str(out, debt_bases[d->basis].says));
+    TRY(buf_add_str(out, debt_bases[d->basis].explanation));
     if (d->basis == DEBT_UNKNOWN) return GZ_OK;
-    if (h->plan.standing.state == TERMS_RUNNING)
+    if (h->plan.standing.state == INSTALMENT_PLAN_RUNNING)
         TRY(buf_add_str(out, "和解方案履行中，此为违约后的应还金额。"));
-    if (d->basis == DEBT_JUDGMENT && !d->is_in_force && !d->is_enforced)
+    if (d->basis == DEBT_JUDGMENT && !d->is_in_force && !d->is_enforced_with_shortfall)
         TRY(buf_add_str(out, "判决尚未生效。"));
-    if (loan_debt_awaits_transfer(d))
+    if (loan_debt_awaits_enforcement_proceeds(d))
         TRY(buf_add_str(out, "已执行完毕，款项待到账：不再计息，也不再向债务人催收。"));
-    else if (d->is_enforced) TRY(buf_add_str(out, "已执行完毕，未到账的差额已经复核确认。"));
-    if (d->is_doubtful) TRY(buf_add_all(out, "金额待核对：", h->doubt, "。"));
+    else if (d->is_enforced_with_shortfall)
+        TRY(buf_add_str(out, "已执行完毕，未到账的差额已经复核确认。"));
+    if (d->has_unreliable_records) TRY(buf_add_all(out, "金额待核对：", h->doubt, "。"));
     else if (d->is_estimate) TRY(buf_add_str(out, "金额为估算。"));
     if (d->is_sold) TRY(buf_add_str(out, "其中部分借据已转让。"));
     return d->is_written_off ? buf_add_str(out, "贷款已核销，债权仍存续。") : GZ_OK;
 }
 
-enum gz_err debt_for_document(const struct loan_history *h, struct date day,
-                              struct printed_debt_statement *out, struct buf *says)
+enum gz_err debt_statement_for_printing(const struct loan_history *h, struct date day,
+                                        struct printed_debt_statement *out, struct buf *explanation)
 {
     const struct loan_debt d = debt_or_unknown(h, NULL, day);
     *out = (struct printed_debt_statement){.on = debt_calculation_date(h, &d, day)};
     if (is_debt_total_known(&d)) {
         out->total = (struct optional_amount){true, money_of_fen(d.sums.total)};
-        out->parts = parts_of_debt(&d.sums);
+        out->components = split_debt_into_components(&d.sums);
     }
-    return explain_debt(h, &d, says);
+    return explain_debt(h, &d, explanation);
 }
 
 json_t *debt_full_json(const struct loan_history *h, const char *suit, struct date day)
 {
-    DEFER(buf_fini) struct buf says = {0};
+    DEFER(buf_fini) struct buf explanation = {0};
     const struct loan_debt     d = debt_or_unknown(h, suit, day);
     DEFER(json_unref) json_t  *owed = debt_summary_json(h, &d, day);
-    if (explain_debt(h, &d, &says) != GZ_OK) return NULL;
-    json_t *more = json_pack(
-        "{s:o, s:s%, s:o*}", "parts", debt_breakdown_json(&d), "says", (const char *)says.p, says.n,
-        "principal",
-        is_debt_total_known(&d) ? json_of_money(money_of_fen(d.sums.left[OWED_PRINCIPAL])) : NULL);
+    if (explain_debt(h, &d, &explanation) != GZ_OK) return NULL;
+    json_t *more = json_pack("{s:o, s:s%, s:o*}", "parts", debt_breakdown_json(&d), "says",
+                             (const char *)explanation.p, explanation.n, "principal",
+                             is_debt_total_known(&d)
+                                 ? json_of_money(money_of_fen(d.sums.balances[OWED_PRINCIPAL]))
+                                 : NULL);
     return json_object_update_new(owed, more) == 0 ? json_incref(owed) : NULL;
 }

@@ -1,21 +1,22 @@
-/* Encodes a debt (loan_debt.h) for all of the bank's lists and pages. `Owed` in
+/* Encodes a debt (loan_debt.h) as JSON for the bank's web UI. The schema `Owed` in
  * data/api/pages/bank/loans.json describes the fields. */
 #pragma once
 #include "app/litigation/history/loan_debt.h"
 
 /* Returns the total owed to the bank. It is unknown if the debt cannot be calculated or was sold.
  * `suit` is a suit's reference, or NULL for the whole loan. */
-struct optional_amount debt_total(const struct loan_history *h, const char *suit, struct date day);
+struct optional_amount debt_total_owed_on_day(const struct loan_history *h, const char *suit,
+                                              struct date day);
 
-/* debt_brief_json describes a debt for lists; debt_full_json adds its parts and an explanation
- * (`says`). Both return a new reference, or NULL if out of memory. A debt that cannot be calculated
- * has the basis "unknown". */
+/* debt_brief_json returns a summary of the debt for list pages. debt_full_json adds the debt's
+ * components and an explanatory text. Both return a new reference, or NULL if out of memory. If the
+ * debt cannot be calculated, the JSON field "basis" is "unknown". */
 json_t *debt_brief_json(const struct loan_history *h, const char *suit, struct date day);
 json_t *debt_full_json(const struct loan_history *h, const char *suit, struct date day);
 
 enum { DEBT_PARTS = 6 };
-struct debt_parts {
-    struct debt_part {
+struct debt_components {
+    struct debt_component {
         const char *name;
         int64_t     fen;
     } all[DEBT_PARTS];
@@ -23,11 +24,13 @@ struct debt_parts {
 struct printed_debt_statement {
     struct date            on;
     struct optional_amount total;
-    struct debt_parts      parts; /* all zero if the total is unknown */
+    struct debt_components components; /* all zero if the total is unknown */
 };
-/* Calculates the whole loan's debt for a printed document. Appends an explanation to `says`. */
-enum gz_err debt_for_document(const struct loan_history *h, struct date day,
-                              struct printed_debt_statement *out, struct buf *says);
+/* Calculates the whole loan's debt for a printed document. Appends to `explanation` a text on how
+ * the debt was calculated. */
+enum gz_err debt_statement_for_printing(const struct loan_history *h, struct date day,
+                                        struct printed_debt_statement *out,
+                                        struct buf                    *explanation);
 
 /* Appends the parts of the debt that are not zero, as in "本金80,000.00元、利息940.00元" (principal
  * and interest). */

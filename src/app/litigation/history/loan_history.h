@@ -1,120 +1,120 @@
 /* A loan's history is built from its records, manual entries and court dockets. Deadlines and debts
  * are calculated from it. Unknown texts are "", never NULL. A date in the year 0 is absent. */
 #pragma once
-#include "app/litigation/history/agreed_plan.h"
-#include "app/litigation/history/fee_payments.h"
-#include "app/litigation/history/date_conflicts.h"
-#include "app/litigation/history/history_key.h"
-#include "app/litigation/history/history_party.h"
-#include "app/litigation/history/verification_item.h"
-#include "app/litigation/history/suit_receipt.h"
-#include "app/litigation/litigation.h"
-#include "app/litigation/suit/loaded_suit.h"
-#include "litigation/docket_events.h"
+#include "app/litigation/history/agreed_repayment_plan.h"
+#include "app/litigation/history/court_fee_payments.h"
+#include "app/litigation/history/docket_date_conflicts.h"
+#include "app/litigation/history/history_lookup_key.h"
+#include "app/litigation/history/loan_party_lookup.h"
+#include "app/litigation/history/discrepancies_to_verify.h"
+#include "app/litigation/history/suit_recovered_payment.h"
+#include "app/litigation/litigation_context.h"
+#include "app/litigation/suit/lazy_loaded_suit.h"
+#include "litigation/docket_to_loan_events.h"
 
-struct history_loan_note {
+struct loan_note_in_history {
     const char      *key;     /* events refer to the loan note by this key */
-    struct loan_sums overdue; /* owed by contract on the history's day, after that day's payments */
+    struct loan_sums overdue; /* the arrears under the contract, after the day's payments */
     bool             is_sold, is_written_off;
 };
-struct received_money_list {
-    struct received_money *all; /* the received sums, sorted by day */
-    size_t                 n;
+struct received_payment_list {
+    struct received_payment *all; /* sorted by the day of receipt */
+    size_t                   n;
 };
-struct history_suit {
+struct suit_in_history {
     const char            *reference, *court, *case_number;
     const char            *state;        /* the court's status code; "" if no court has reported */
     const char            *payment_code; /* the code to quote when paying the court fee */
     struct optional_amount fee, fee_credited; /* the court fee as charged, and as received */
     struct unconfirmed_fee_payment    fee_sent;
     struct staff_entered_fee_payments fee_entered;
-    struct suit_receipts              receipts;
+    struct suit_recovered_payments    receipts;
     int64_t costs; /* costs claimed in the complaint (实现债权的费用), in fen */
     struct docket_summary course;
     bool                  is_at_counter;  /* staff entered that the suit was filed on paper */
     bool                  is_entered;     /* the suit is known only from manual entries */
     bool                  is_end_unknown; /* the case is concluded, but its outcome is unknown */
-    /* The record of the last signature for a court settlement (调解书), or NULL. Not cached. */
-    const char           *settlement_record;
-    struct court_payment_period reported;
-    struct optional_amount      difference; /* the confirmed shortfall after enforcement */
+    /* The ID of the newest entry that a party signed a court settlement, or NULL. Not cached. */
+    const char           *settlement_signature_record;
+    struct court_payment_period court_payment_period;
+    struct optional_amount      difference; /* unpaid after enforcement, confirmed by a reviewer */
 
     /* The remaining fields are set only for a decided suit that was drafted in this program. */
-    json_t *judged; /* the JSON of staff's entries about the judgment; owns their texts */
+    json_t *judgment_json; /* owns the JSON of the entries that staff made about the judgment */
     struct {
         struct judgment_entry *all; /* staff's entries about the judgment, oldest first */
         size_t                 n;
     } entries;
-    struct received_money_list   came_in;
-    int64_t                      remitted;   /* the fen that the bank has waived (减免) */
+    struct received_payment_list received_payments;
+    int64_t                      waived_fen;
     struct operative_part       *part;       /* the current operative part; NULL if not entered */
-    struct court_operative_part *court_part; /* from the court, or NULL; not cached */
-    bool        are_days_overruled; /* the docket's payment period overrides the entered one */
-    struct date paid_on;            /* when payments and any confirmed shortfall cleared the debt */
-    struct date part_due_on;        /* the day since which staff must enter the operative part */
-    struct date effect_due_on;      /* a settlement's date, while its effective date is unknown */
-    /* When enforcement may start. Absent if the debt is paid, settled, in enforcement or waived. */
+    struct court_operative_part *court_part; /* as sent by the court, or NULL; not cached */
+    bool        are_days_overruled;          /* the court's payment period overrides staff's */
+    struct date paid_on;       /* the day on which the debt under the judgment was cleared */
+    struct date part_due_on;   /* the day since which staff must enter the operative part */
+    struct date effect_due_on; /* a settlement's date, if its effective date is unknown */
+    /* The judgment's first enforceable day. Absent if paid, settled, being enforced or waived. */
     struct date enforce_from;
 };
-
 struct loan_history {
     const char *id, *contract_no, *borrower; /* id is the loan's random identifier */
     struct date day;           /* the day for which the overdue amounts were calculated */
     bool        is_counted;    /* false if the overdue amounts cannot be calculated */
     const char *doubt;         /* why the overdue amounts are unreliable, or "" */
-    struct date look_again;    /* the next day on which the passage of time changes the events */
+    struct date look_again;    /* the next day on which the history must be recalculated */
     struct date unreviewed_on; /* the day of a sale or write-off that awaits a reviewer */
-    int32_t     open_day; /* instalments due before this day are late (instalment_plan_status.h) */
-    struct agreed_plan plan;
-    struct date        unclear_on; /* the day of the earliest record with an ambiguous party */
-    struct event_list  events, measures; /* `measures` has the steps of enforcement */
-    struct event_list  remarks;          /* inquiries to a court, and waivers that await review */
-    struct verification_items checks;
-    struct asset_list         things;
+    int32_t     open_day;      /* the earliest due day (days since 1970) that is not yet overdue */
+    struct agreed_repayment_plan plan;
+    struct date            unclear_on; /* the day of the earliest record with an ambiguous party */
+    struct loan_event_list events, enforcement_steps;
+    struct loan_event_list remarks; /* inquiries to a court, and unreviewed waivers */
+    struct discrepancies_to_verify checks;
+    struct frozen_asset_label_list things;
     struct {
-        struct history_party *all;
-        size_t                n;
+        struct party_in_history *all;
+        size_t                   n;
     } parties;
     struct {
-        struct history_loan_note *all;
-        size_t                    n;
+        struct loan_note_in_history *all;
+        size_t                       n;
     } notes;
     struct {
-        struct history_suit *all; /* the loan's suits, oldest first */
-        size_t               n;
+        struct suit_in_history *all; /* the loan's suits, oldest first */
+        size_t                  n;
     } suits;
     struct {
-        struct ambiguous_party_record *all; /* records with an ambiguous party; not cached */
+        struct ambiguous_party_record *all; /* records whose party name is ambiguous; not cached */
         size_t                         n;
-    } unclear;
-    struct pool pool; /* owns all of the history's memory except the event lists */
+    } ambiguous_party_records;
+    struct memory_pool pool; /* owns all of the history's memory except the event lists */
 };
-struct loan_history *loan_history_new(void);                     /* returns NULL if out of memory */
-void                 loan_history_free(struct loan_history **h); /* wipes and frees the history */
+struct loan_history *loan_history_new(void);
+void                 loan_history_free(struct loan_history **h);
 /* Returns GZ_MEMORY if any allocation failed while the history was built. */
-enum gz_err          loan_history_check_memory(const struct loan_history *h);
+enum gz_err          loan_history_check_allocations(const struct loan_history *h);
 
-/* Reads a loan's history, with records not yet cosigned. The caller frees *out, and must hold no
- * transaction or key lock (key_gate.h). GZ_ERASED: the loan's data was destroyed by order. */
-enum gz_err loan_history_read(const struct litigation *l, int64_t loan_id, struct date today,
-                              struct loan_history **out);
-/* Reads a loan's records, for a caller that needs both them and loan_history_calculate. */
-enum gz_err loan_history_read_facts(const struct litigation *l, int64_t loan_id,
-                                    struct loan_facts *out);
-enum gz_err loan_history_calculate(const struct litigation *l, const struct loan_facts *f,
-                                   struct date today, struct loan_history **out);
-/* Builds the history, reusing the loaded suit `s` or the loan's records `f`. One may be NULL. */
-enum gz_err loan_history_of_suit(const struct litigation *l, struct loaded_suit *s,
-                                 const struct loan_facts *f, struct date today,
-                                 struct loan_history **out);
-/* Builds the history as of the claim's day. Rereads the records if `f` lacks uncosigned ones. */
-enum gz_err loan_history_of_claim(const struct litigation *l, struct loaded_suit *s,
-                                  const struct loan_facts *f, const struct loan_claim *c,
-                                  struct loan_history **out);
-/* The three lookups below never return NULL. An unknown key gives an empty item or text. */
-const struct history_suit  *loan_history_suit(const struct loan_history *h, const char *reference);
-const struct history_party *loan_history_party_by_key(const struct loan_history *h,
-                                                      const char                *key);
-const char                 *loan_history_asset_name(const struct loan_history *h, const char *key);
+/* Reads a loan's history, including records that are not yet cosigned. The caller frees *out, and
+ * must hold no transaction or key lock (key_gate.h). GZ_ERASED: the loan's data was destroyed. */
+enum gz_err loan_history_read(const struct litigation_context *l, int64_t loan_id,
+                              struct date today, struct loan_history **out);
+enum gz_err loan_history_read_records(const struct litigation_context *l, int64_t loan_id,
+                                      struct loan_facts *out);
+enum gz_err loan_history_build_from_records(const struct litigation_context *l,
+                                            const struct loan_facts *f, struct date today,
+                                            struct loan_history **out);
+/* Builds a loan's history from its loaded suit `s` or its records `f`. One of them may be NULL. */
+enum gz_err loan_history_build_for_suit(const struct litigation_context *l, struct loaded_suit *s,
+                                        const struct loan_facts *f, struct date today,
+                                        struct loan_history **out);
+/* Builds the history as of the date of claim `c`, including records that are not yet cosigned. */
+enum gz_err loan_history_build_for_claim(const struct litigation_context *l, struct loaded_suit *s,
+                                         const struct loan_facts *f, const struct loan_claim *c,
+                                         struct loan_history **out);
+/* The next three lookups return an empty item, never NULL, if no suit, party or asset matches. */
+const struct suit_in_history  *loan_history_suit_by_reference(const struct loan_history *h,
+                                                              const char                *reference);
+const struct party_in_history *loan_history_party_by_key(const struct loan_history *h,
+                                                         const char                *key);
+const char             *loan_history_asset_name(const struct loan_history *h, const char *key);
 /* Finds the suit, or adds an empty one. Returns NULL if out of memory. */
-struct history_suit        *loan_history_add_suit(struct loan_history *h, const char *reference);
+struct suit_in_history *loan_history_get_or_add_suit(struct loan_history *h, const char *reference);

@@ -1,56 +1,58 @@
 #include "app/litigation/history/operative_part_diff.h"
 
-#include "base/date_text.h"
+#include "base/chinese_date.h"
 
-static enum gz_err describe_sum_difference(const char *name, int64_t court_fen, int64_t own_fen,
-                                           struct buf *out)
+static enum gz_err describe_sum_difference(const char *label, int64_t court_fen,
+                                           int64_t entered_fen, struct buf *out)
 {
-    if (court_fen == own_fen) return GZ_OK;
-    TRY(buf_add_all(out, name, "：法院为 "));
+    if (court_fen == entered_fen) return GZ_OK;
+    TRY(buf_add_all(out, label, "：法院为 "));
     TRY(money_add_grouped(money_of_fen(court_fen), out));
     TRY(buf_add_str(out, " 元，本行登记为 "));
-    TRY(money_add_grouped(money_of_fen(own_fen), out));
+    TRY(money_add_grouped(money_of_fen(entered_fen), out));
     return buf_add_str(out, " 元。");
 }
 
-static enum gz_err describe_day_difference(const char *name, int32_t court, int32_t own,
-                                           struct buf *out)
+static enum gz_err describe_day_difference(const char *label, int32_t court_day,
+                                           int32_t entered_day, struct buf *out)
 {
-    if (court == own) return GZ_OK;
-    return buf_addf(out, "%s：法院为%s，本行登记为%s。", name,
-                    date_in_chinese(date_of_days(court)).text,
-                    date_in_chinese(date_of_days(own)).text);
+    if (court_day == entered_day) return GZ_OK;
+    return buf_addf(out, "%s：法院为%s，本行登记为%s。", label,
+                    date_in_chinese(date_of_days(court_day)).text,
+                    date_in_chinese(date_of_days(entered_day)).text);
 }
 
 static enum gz_err describe_awarded_sum_differences(const struct operative_part *court,
-                                                    const struct operative_part *own,
+                                                    const struct operative_part *entered,
                                                     struct buf                  *out)
 {
-    TRY(describe_sum_difference("本金", court->sums.principal, own->sums.principal, out));
-    TRY(describe_sum_difference("利息", court->sums.interest, own->sums.interest, out));
-    TRY(describe_sum_difference("罚息", court->sums.penalty, own->sums.penalty, out));
-    TRY(describe_sum_difference("复利", court->sums.compound, own->sums.compound, out));
-    TRY(describe_sum_difference("违约金", court->sums.damages, own->sums.damages, out));
-    TRY(describe_sum_difference("律师费等费用", court->sums.costs, own->sums.costs, out));
-    TRY(describe_sum_difference("被告向本行支付的诉讼费", court->sums.fee, own->sums.fee, out));
-    TRY(describe_sum_difference("本行负担的诉讼费", court->own_fee,
-                                own->own_fee < 0 ? 0 : own->own_fee, out));
-    TRY(describe_sum_difference("逾期违约金", court->terms.late.sum, own->terms.late.sum, out));
-    TRY(describe_day_difference("计息截止日", court->terms.counted_until, own->terms.counted_until,
-                                out));
-    if (court->named_deducted_until == own->named_deducted_until) return GZ_OK;
+    TRY(describe_sum_difference("本金", court->sums.principal, entered->sums.principal, out));
+    TRY(describe_sum_difference("利息", court->sums.interest, entered->sums.interest, out));
+    TRY(describe_sum_difference("罚息", court->sums.penalty, entered->sums.penalty, out));
+    TRY(describe_sum_difference("复利", court->sums.compound, entered->sums.compound, out));
+    TRY(describe_sum_difference("违约金", court->sums.damages, entered->sums.damages, out));
+    TRY(describe_sum_difference("律师费等费用", court->sums.costs, entered->sums.costs, out));
+    TRY(describe_sum_difference("被告向本行支付的诉讼费", court->sums.fee, entered->sums.fee, out));
+    TRY(describe_sum_difference("本行负担的诉讼费", court->bank_fee_share,
+                                entered->bank_fee_share < 0 ? 0 : entered->bank_fee_share, out));
+    TRY(describe_sum_difference("逾期违约金", court->terms.late.fixed_amount,
+                                entered->terms.late.fixed_amount, out));
+    TRY(describe_day_difference("计息截止日", court->terms.counted_until,
+                                entered->terms.counted_until, out));
+    if (court->entered_deducted_until == entered->entered_deducted_until) return GZ_OK;
     return describe_day_difference("还款扣减截止日", court->terms.deducted_until,
-                                   own->terms.deducted_until, out);
+                                   entered->terms.deducted_until, out);
 }
 
 static bool is_same_rate(int64_t fixed_a, struct judgment_rate a, int64_t fixed_b,
                          struct judgment_rate b)
 {
-    return fixed_a + a.fixed == fixed_b + b.fixed && a.term == b.term && a.times_ppm == b.times_ppm;
+    return fixed_a + a.fixed_rate == fixed_b + b.fixed_rate && a.term == b.term &&
+           a.lpr_multiple_ppm == b.lpr_multiple_ppm;
 }
 
-static bool is_same_list(const struct dated_sum *a, size_t a_n, const struct dated_sum *b,
-                         size_t b_n)
+static bool are_dated_sums_equal(const struct dated_sum *a, size_t a_n, const struct dated_sum *b,
+                                 size_t b_n)
 {
     for (size_t i = 0; a_n == b_n && i < a_n; i++)
         if (a[i].day != b[i].day || a[i].amount != b[i].amount) return false;
@@ -59,61 +61,67 @@ static bool is_same_list(const struct dated_sum *a, size_t a_n, const struct dat
 
 /* Returns whether the court's operative part and the entered one award the same interest. Interest
  * periods are compared only if the court names any, because the bank otherwise derives its own. */
-static bool is_same_interest(const struct operative_part *court, const struct operative_part *own)
+static bool awards_same_interest(const struct operative_part *court,
+                                 const struct operative_part *entered)
 {
-    const struct judgment_debt_terms *a = &court->terms, *b = &own->terms;
+    const struct judgment_debt_terms *a = &court->terms, *b = &entered->terms;
     return (court->sums.principal == 0 ||
             is_same_rate(a->rate, a->floating, b->rate, b->floating)) &&
            (court->sums.interest == 0 || is_same_rate(a->compound_rate, a->compound_floating,
                                                       b->compound_rate, b->compound_floating)) &&
-           (court->runs == RUNS_NOT || a->day_base == b->day_base) &&
-           court->interest_end == own->interest_end && a->interest_until == b->interest_until &&
-           (a->bases_n == 0 || is_same_list(a->bases, a->bases_n, b->bases, b->bases_n));
+           (court->interest_rule == CONTINUING_NONE || a->day_base == b->day_base) &&
+           court->interest_end == entered->interest_end && a->interest_until == b->interest_until &&
+           (a->bases_n == 0 || are_dated_sums_equal(a->bases, a->bases_n, b->bases, b->bases_n));
 }
 
-static enum gz_err describe_term_differences(const struct history_suit   *suit,
+static enum gz_err describe_term_differences(const struct suit_in_history *suit,
                                              const struct operative_part *court, struct buf *out)
 {
-    const struct operative_part      *own = suit->part;
-    const struct judgment_debt_terms *a = &court->terms, *b = &own->terms;
+    const struct operative_part      *entered = suit->part;
+    const struct judgment_debt_terms *a = &court->terms, *b = &entered->terms;
     const struct {
         const char *name;
         bool        is_same;
     } terms[] = {
-        {"文书类型", court->paper == own->paper},
-        {"后续利息", is_same_interest(court, own)},
-        /* If the docket overrides the entered payment period, date_conflicts.h reports that. */
-        {"履行天数",
-         court->days < 0 || own->days < 0 || court->days == own->days || suit->are_days_overruled},
-        {"分期", is_same_list(a->instalments, a->instalments_n, b->instalments, b->instalments_n)},
+        {"文书类型", court->document_kind == entered->document_kind},
+        {"后续利息", awards_same_interest(court, entered)},
+        /* If the payment period in the court's docket has overridden the entered one, the
+         * difference is not reported here, because date_conflicts_resolve_days_to_pay reports
+         * it. */
+        {"履行天数", court->days_to_pay < 0 || entered->days_to_pay < 0 ||
+                         court->days_to_pay == entered->days_to_pay || suit->are_days_overruled},
+        {"分期",
+         are_dated_sums_equal(a->instalments, a->instalments_n, b->instalments, b->instalments_n)},
         {"任一期未付的后果", a->instalments_n < 2 || a->is_accelerated == b->is_accelerated},
         {"逾期责任", a->has_delay == b->has_delay && a->late.from == b->late.from &&
                          is_same_rate(0, a->late.rate, 0, b->late.rate)},
-        {"其他判项", strcmp(court->other, own->other) == 0}};
+        {"其他判项", strcmp(court->other_orders, entered->other_orders) == 0}};
     for (size_t i = 0; i < COUNT_OF(terms); i++)
         if (!terms[i].is_same) TRY(buf_add_all(out, terms[i].name, "与法院的判项不同。"));
     return GZ_OK;
 }
 
-static enum gz_err describe_liability_difference(const char *name, const struct liable_party *court,
-                                                 const struct operative_part *own, struct buf *out)
+static enum gz_err describe_liability_difference(const char                  *party_name,
+                                                 const struct liable_party   *court,
+                                                 const struct operative_part *staff_part,
+                                                 struct buf                  *out)
 {
     struct liable_party entered = {0};
-    POOL_EACH(one, own->liable)
+    POOL_EACH(one, staff_part->liable)
         if (strcmp(one->key, court->key) == 0) entered = *one;
     if (entered.liability != court->liability)
-        return buf_add_all(out, name, "的责任：法院为“", liability_labels[court->liability],
+        return buf_add_all(out, party_name, "的责任：法院为“", liability_labels[court->liability],
                            "”，本行", entered.liability == LIABLE_UNNAMED ? "未登记" : "登记为“",
                            liability_labels[entered.liability],
                            entered.liability == LIABLE_UNNAMED ? "。" : "”。");
     if (entered.limit == court->limit && entered.is_principal_limit == court->is_principal_limit)
         return GZ_OK;
-    return buf_add_all(out, name, "的最高额与法院的判项不同。");
+    return buf_add_all(out, party_name, "的最高额与法院的判项不同。");
 }
 
-enum gz_err operative_part_diff_describe(const struct loan_history   *h,
-                                         const struct history_suit   *suit,
-                                         const struct operative_part *court, struct buf *out)
+enum gz_err operative_part_describe_differences(const struct loan_history    *h,
+                                                const struct suit_in_history *suit,
+                                                const struct operative_part *court, struct buf *out)
 {
     TRY(describe_awarded_sum_differences(court, suit->part, out));
     TRY(describe_term_differences(suit, court, out));

@@ -2,10 +2,11 @@
  * sent. */
 #pragma once
 #include "app/litigation/history/loan_history.h"
-#include "app/litigation/history/operative_part.h"
+#include "app/litigation/history/judgment_operative_part.h"
 
 /* Appends a sentence for each difference between the suit's entered operative part and the court's.
  * Rates are compared by value, so "the contract's rate" equals the same rate in figures. */
-enum gz_err operative_part_diff_describe(const struct loan_history   *h,
-                                         const struct history_suit   *suit,
-                                         const struct operative_part *court, struct buf *out);
+enum gz_err operative_part_describe_differences(const struct loan_history    *h,
+                                                const struct suit_in_history *suit,
+                                                const struct operative_part  *court,
+                                                struct buf                   *out);

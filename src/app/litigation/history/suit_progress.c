@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "app/litigation/suit/loaded_suit.h"
+#include "app/litigation/suit/lazy_loaded_suit.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/host.h"
@@ -12,21 +12,21 @@ const char suit_progress_stop[] =
     "（《最高人民法院关于适用〈中华人民共和国民事诉讼法〉的解释》第336条），"
     "因此不能在此撤诉。如需了结，请申请二审法院出具调解书";
 
-const struct loan_event *suit_progress_last_event(const struct loan_history *history,
+const struct loan_event *suit_last_event_of_kinds(const struct loan_history *history,
                                                   const char *suit, uint64_t kinds)
 {
     const struct loan_event *last = NULL;
     POOL_EACH(e, history->events)
         if (loan_event_kind_is_in(e, kinds) && bytes_equal_c_string(e->suit, suit) &&
-            loan_event_day_number(e) >= loan_event_day_number(last))
+            loan_event_days_since_1970(e) >= loan_event_days_since_1970(last))
             last = e;
     return last;
 }
 
-const struct loan_event *suit_progress_ending_event(const struct loan_history *history,
-                                                    const char                *suit)
+const struct loan_event *suit_event_ending_without_judgment(const struct loan_history *history,
+                                                            const char                *suit)
 {
-    const struct loan_event *last = suit_progress_last_event(
+    const struct loan_event *last = suit_last_event_of_kinds(
         history, suit, ON(FILED) | ON(ACCEPTED) | ON(EFFECTIVE) | ON_SUIT_ENDS);
     return loan_event_kind_is_in(last, ON_SUIT_ENDS) ? last : NULL;
 }
@@ -35,31 +35,32 @@ const struct loan_event *suit_enforcement_completed_event(const struct loan_hist
                                                           const char                *suit)
 {
     const struct loan_event *last =
-        suit_progress_last_event(history, suit, ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED));
-    return loan_event_has_choice(last, HOW_PAID) ? last : NULL;
+        suit_last_event_of_kinds(history, suit, ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED));
+    return loan_event_has_choice_value(last, ENFORCEMENT_END_PAID) ? last : NULL;
 }
 
-/* Only an appeal against a judgment counts. A suit withdrawn on appeal cannot be brought again.
+/* Only an appeal against a judgment counts, not one against a ruling. This matters because a suit
+ * that is withdrawn on appeal cannot be brought again.
  * LAW 民诉解释#336 */
-bool suit_progress_is_appealed(const struct loan_history *history, const char *suit)
+bool suit_judgment_is_appealed(const struct loan_history *history, const char *suit)
 {
-    const struct loan_event *judgment = suit_progress_last_event(history, suit, ON(DECIDED));
-    const struct loan_event *appeal = suit_progress_last_event(
+    const struct loan_event *judgment = suit_last_event_of_kinds(history, suit, ON(DECIDED));
+    const struct loan_event *appeal = suit_last_event_of_kinds(
         history, suit, ON(APPEALED) | ON(APPEAL_SERVED) | ON(APPEAL_ACCEPTED));
     if (judgment == NULL)
-        return appeal != NULL && suit_progress_last_event(history, suit, ON(DECISION_SERVED));
-    return loan_event_day_number(appeal) >= loan_event_day_number(judgment);
+        return appeal != NULL && suit_last_event_of_kinds(history, suit, ON(DECISION_SERVED));
+    return loan_event_days_since_1970(appeal) >= loan_event_days_since_1970(judgment);
 }
 
-bool suit_progress_has_defendant(const struct loan_history *history, const char *suit,
-                                 const char *key)
+bool suit_has_current_defendant(const struct loan_history *history, const char *suit,
+                                const char *party_key)
 {
     bool is_sued = false;
     POOL_EACH(e, history->events) {
         if (!bytes_equal_c_string(e->suit, suit)) continue;
-        is_sued |= name_list_has(e->parties, bytes_str(key));
+        is_sued |= identifier_list_contains(e->parties, bytes_str(party_key));
         if (loan_event_kind_is_in(e, ON(JOINED) | ON(DROPPED)) &&
-            bytes_equal_c_string(e->party, key))
+            bytes_equal_c_string(e->party, party_key))
             is_sued = e->kind == EVENT_JOINED;
     }
     return is_sued;
@@ -67,44 +68,44 @@ bool suit_progress_has_defendant(const struct loan_history *history, const char 
 
 bool suit_was_filed_at_counter(const struct loan_history *history, const char *suit)
 {
-    return loan_history_suit(history, suit)->is_at_counter;
+    return loan_history_suit_by_reference(history, suit)->is_at_counter;
 }
 
-bool loan_has_other_counter_suit(const struct loan_history *history, const char *suit)
+bool loan_has_other_counter_filed_suit(const struct loan_history *history, const char *suit)
 {
     POOL_EACH(other, history->suits)
         if (strcmp(other->reference, suit) != 0 && other->is_at_counter &&
-            suit_progress_ending_event(history, other->reference) == NULL)
+            suit_event_ending_without_judgment(history, other->reference) == NULL)
             return true;
     return false;
 }
 
-bool suit_progress_has_ended(const struct litigation *l, struct bytes reference)
+bool suit_has_ended_without_judgment(const struct litigation_context *l, struct bytes reference)
 {
     DEFER(suit_fini) struct suit                  s = {0};
     DEFER(loan_history_free) struct loan_history *history = NULL;
     return suit_get(l->db, reference, &s) == GZ_OK &&
            loan_history_read(l, s.matter_id, date_in_beijing(clock_now()), &history) == GZ_OK &&
-           loan_history_suit(history, s.reference)->state[0] != 0 &&
-           suit_progress_ending_event(history, s.reference) != NULL;
+           loan_history_suit_by_reference(history, s.reference)->state[0] != 0 &&
+           suit_event_ending_without_judgment(history, s.reference) != NULL;
 }
 
-enum gz_err suit_check_not_filed_at_counter(const struct litigation *l, struct loaded_suit *s,
-                                            struct buf *why)
+enum gz_err suit_check_not_filed_at_counter(const struct litigation_context *l,
+                                            struct loaded_suit *s, struct buf *why)
 {
     DEFER(loan_history_free) struct loan_history *history = NULL;
-    TRY(loan_history_of_suit(l, s, NULL, date_in_beijing(clock_now()), &history));
+    TRY(loan_history_build_for_suit(l, s, NULL, date_in_beijing(clock_now()), &history));
     if (!suit_was_filed_at_counter(history, s->row->reference)) return GZ_OK;
     return refuse(why, GZ_CONFLICT,
                   "本案已在窗口提交法院，再次提交将构成重复：登记有误的，请先在“期限”中撤销");
 }
 
-enum gz_err suit_progress_check_withdrawal(const struct litigation *l, const struct suit *s,
-                                           struct buf *why)
+enum gz_err suit_check_withdrawal_allowed(const struct litigation_context *l, const struct suit *s,
+                                          struct buf *why)
 {
     DEFER(loan_history_free) struct loan_history *history = NULL;
     TRY(loan_history_read(l, s->matter_id, date_in_beijing(clock_now()), &history));
-    if (!suit_progress_is_appealed(history, s->reference)) return GZ_OK;
+    if (!suit_judgment_is_appealed(history, s->reference)) return GZ_OK;
     return refuse(why, GZ_CONFLICT, suit_progress_stop);
 }
 

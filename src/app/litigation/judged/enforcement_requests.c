@@ -1,51 +1,52 @@
 #include "app/litigation/judged/enforcement_requests.h"
 
-#include "base/date_text.h"
+#include "base/chinese_date.h"
 #include "base/wiped_buf.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 
-enum gz_err append_prefixed_yuan(const char *before, int64_t amount_fen, struct buf *out)
+enum gz_err append_prefixed_yuan(const char *prefix, int64_t amount_fen, struct buf *out)
 {
-    TRY(buf_add_str(out, before));
+    TRY(buf_add_str(out, prefix));
     TRY(money_add_grouped(money_of_fen(amount_fen), out));
     return buf_add_str(out, "元");
 }
 
-enum gz_err append_prefixed_date(const char *before, int32_t day, const char *after,
+enum gz_err append_prefixed_date(const char *prefix, int32_t day, const char *suffix,
                                  struct buf *out)
 {
     const struct date d = date_of_days(day);
-    return buf_addf(out, "%s%s%s", before, date_in_chinese(d).text, after);
+    return buf_addf(out, "%s%s%s", prefix, date_in_chinese(d).text, suffix);
 }
 
 enum gz_err describe_awarded_rates(const struct operative_part *part,
-                                   const int64_t left[OWED_BALANCES], struct buf *out)
+                                   const int64_t balances[OWED_BALANCES], struct buf *out)
 {
     static const char *const bases[] = {"未还本金", "欠付的期内利息"};
     const size_t             start = out->n;
-    POOL_EACH(a, part->accrues) {
-        if (a->on == ACCRUES_ON_INTEREST && left[OWED_INTEREST] == 0) continue;
-        TRY(buf_add_all(out, out->n == start ? "以" : "，并以", bases[a->on]));
-        if (sole_accrual_on_whole_sum(part->accrues, a->on, part->sums) == NULL) {
+    POOL_EACH(a, part->accruals) {
+        if (a->base_kind == ACCRUES_ON_INTEREST && balances[OWED_INTEREST] == 0) continue;
+        TRY(buf_add_all(out, out->n == start ? "以" : "，并以", bases[a->base_kind]));
+        if (find_only_interest_on_full_awarded_sum(part->accruals, a->base_kind, part->sums) ==
+            NULL) {
             TRY(append_prefixed_yuan("（文书所定的", a->base, out));
             TRY(buf_add_str(out, "部分）"));
         }
-        TRY(buf_add_all(out, "为基数，按", a->words));
+        TRY(buf_add_all(out, "为基数，按", a->rate_text));
     }
     return GZ_OK;
 }
 
-enum gz_err describe_interest_end(const struct operative_part *part, struct buf *out)
+enum gz_err describe_interest_end_date(const struct operative_part *part, struct buf *out)
 {
-    if (part->interest_end == UNTIL_A_DAY)
+    if (part->interest_end == UNTIL_NAMED_DAY)
         return append_prefixed_date("", part->terms.interest_until, "", out);
-    return buf_add_all(out, part->interest_end == UNTIL_EFFECT ? "文书" : "",
-                       interest_end_words[part->interest_end]);
+    return buf_add_all(out, part->interest_end == UNTIL_JUDGMENT_IN_FORCE ? "文书" : "",
+                       interest_end_labels[part->interest_end]);
 }
 
 /* Appends the names of the principal debtors. A guarantor who is sued alone is ordered to pay like
  * a principal debtor. */
-static enum gz_err append_debtor_names(const struct judged_debt *d, struct buf *out)
+static enum gz_err append_debtor_names(const struct judgment_debt_summary *d, struct buf *out)
 {
     POOL_EACH(one, d->liable)
         if (one->judged.liability == LIABLE_DEBTOR)
@@ -53,45 +54,49 @@ static enum gz_err append_debtor_names(const struct judged_debt *d, struct buf *
     return GZ_OK;
 }
 
-/* --- each function appends one sentence without its full stop, or nothing --------------------- */
+/* --- each function below appends one enforcement request, if it applies, without a full stop
+ * --- */
 
-static enum gz_err write_principal_order(const struct judged_debt *d, struct buf *out)
+static enum gz_err write_principal_request(const struct judgment_debt_summary *d, struct buf *out)
 {
     if (d->owed.principal == 0) return GZ_OK;
     TRY(append_debtor_names(d, out));
     return append_prefixed_yuan("偿还借款本金", d->owed.principal, out);
 }
 
-enum gz_err describe_bankruptcy_interest_stop(const struct judged_debt *d, struct buf *out)
+enum gz_err describe_bankruptcy_interest_stop(const struct judgment_debt_summary *d,
+                                              struct buf                         *out)
 {
-    return append_prefixed_date("（借款人破产，自", days_since_1970_or_zero(d->stopped_on),
+    return append_prefixed_date("（借款人破产，自", days_since_1970_or_zero(d->interest_stopped_on),
                                 "起停止计算）", out);
 }
 
-static bool is_interest_running(const struct judged_debt *d)
+static bool is_interest_running(const struct judgment_debt_summary *d)
 {
-    POOL_EACH(a, d->part->accrues)
-        if (d->counted.sums.left[a->on == ACCRUES_ON_INTEREST ? OWED_INTEREST : OWED_PRINCIPAL] > 0)
+    POOL_EACH(a, d->operative_part->accruals)
+        if (d->calculated.sums
+                .balances[a->base_kind == ACCRUES_ON_INTEREST ? OWED_INTEREST : OWED_PRINCIPAL] > 0)
             return true;
-    return d->owed.principal > 0 && d->part->runs != RUNS_NOT && d->part->runs != RUNS_AS_NAMED;
+    return d->owed.principal > 0 && d->operative_part->interest_rule != CONTINUING_NONE &&
+           d->operative_part->interest_rule != CONTINUING_AT_NAMED_RATE;
 }
 
-static bool follows_lpr(const struct judgment_debt_terms *t)
+static bool uses_loan_prime_rate(const struct judgment_debt_terms *t)
 {
     return t->floating.term != LPR_NONE || t->compound_floating.term != LPR_NONE;
 }
 
-static enum gz_err write_interest_order(const struct judged_debt *d, struct buf *out)
+static enum gz_err write_interest_request(const struct judgment_debt_summary *d, struct buf *out)
 {
     const int64_t sum = d->owed.interest;
-    const int32_t counted = d->part->terms.counted_until;
+    const int32_t counted = d->operative_part->terms.counted_until;
     const int32_t until =
         counted < days_since_1970_or_zero(d->day) ? days_since_1970_or_zero(d->day) - 1 : counted;
     const bool runs = is_interest_running(d);
-    const bool is_stopped = d->stopped_on.year != 0;
-    const bool has_ended = d->counted.interest_until != 0 &&
-                           d->counted.interest_until < days_since_1970_or_zero(d->day);
-    const bool is_estimate = d->is_estimate && follows_lpr(&d->part->terms);
+    const bool is_stopped = d->interest_stopped_on.year != 0;
+    const bool has_ended = d->calculated.interest_until != 0 &&
+                           d->calculated.interest_until < days_since_1970_or_zero(d->day);
+    const bool is_estimate = d->is_estimate && uses_loan_prime_rate(&d->operative_part->terms);
     if (sum == 0 && (!runs || is_stopped || has_ended)) return GZ_OK;
     TRY(append_debtor_names(d, out));
     if (sum == 0) TRY(append_prefixed_date("支付自", until + 1, "起的利息，", out));
@@ -100,38 +105,39 @@ static enum gz_err write_interest_order(const struct judged_debt *d, struct buf 
     if (is_stopped) return describe_bankruptcy_interest_stop(d, out);
     if (has_ended)
         return append_prefixed_date(is_estimate ? "（估算，计至" : "（计至",
-                                    d->counted.interest_until, "）", out);
+                                    d->calculated.interest_until, "）", out);
     if (sum > 0)
         TRY(append_prefixed_date(is_estimate ? "（估算，暂计至" : "（暂计至", until, "），此后",
                                  out));
-    if (d->part->runs == RUNS_AS_NAMED)
-        TRY(describe_awarded_rates(d->part, d->counted.sums.left, out));
-    else if (d->part->runs == RUNS_AS_PENALTY)
+    if (d->operative_part->interest_rule == CONTINUING_AT_NAMED_RATE)
+        TRY(describe_awarded_rates(d->operative_part, d->calculated.sums.balances, out));
+    else if (d->operative_part->interest_rule == CONTINUING_AT_PENALTY_RATE)
         TRY(buf_add_str(out, "以未还本金为基数，按合同约定的罚息利率"));
     else TRY(buf_add_str(out, sum > 0 ? "的罚息、复利按合同约定" : "按合同约定"));
     TRY(buf_add_str(out, "计算至"));
-    return describe_interest_end(d->part, out);
+    return describe_interest_end_date(d->operative_part, out);
 }
 
-static enum gz_err write_damages_order(const struct judged_debt *d, struct buf *out)
+static enum gz_err write_damages_request(const struct judgment_debt_summary *d, struct buf *out)
 {
-    if (d->counted.sums.left[OWED_DAMAGES] == 0) return GZ_OK;
+    if (d->calculated.sums.balances[OWED_DAMAGES] == 0) return GZ_OK;
     TRY(append_debtor_names(d, out));
-    return append_prefixed_yuan("支付违约金", d->counted.sums.left[OWED_DAMAGES], out);
+    return append_prefixed_yuan("支付违约金", d->calculated.sums.balances[OWED_DAMAGES], out);
 }
 
 /* Appends the request to pay the penalty that a court settlement sets for late payment.
  * LAW 调解规定#15 */
-static enum gz_err write_late_penalty_order(const struct judged_debt *d, struct buf *out)
+static enum gz_err write_late_penalty_request(const struct judgment_debt_summary *d,
+                                              struct buf                         *out)
 {
-    const char *rate = d->part->late_rate;
-    if (d->counted.sums.left[OWED_LATE] == 0) return GZ_OK;
+    const char *rate = d->operative_part->late_rate;
+    if (d->calculated.sums.balances[OWED_LATE_PENALTY] == 0) return GZ_OK;
     TRY(append_debtor_names(d, out));
     TRY(append_prefixed_yuan("支付调解书约定的逾期违约金（含逾期利息）",
-                             d->counted.sums.left[OWED_LATE], out));
+                             d->calculated.sums.balances[OWED_LATE_PENALTY], out));
     if (rate[0] == 0 || d->owed.principal == 0) return GZ_OK;
-    if (d->stopped_on.year != 0) return describe_bankruptcy_interest_stop(d, out);
-    const bool is_on_all = d->part->terms.late.from != 0;
+    if (d->interest_stopped_on.year != 0) return describe_bankruptcy_interest_stop(d, out);
+    const bool is_on_all = d->operative_part->terms.late.from != 0;
     TRY(append_prefixed_date("（暂计至",
                              is_on_all ? days_since_1970_or_zero(d->day) - 1
                                        : days_since_1970_or_zero(d->day),
@@ -140,9 +146,10 @@ static enum gz_err write_late_penalty_order(const struct judged_debt *d, struct 
                        "计算至实际清偿之日");
 }
 
-static enum gz_err write_costs_order(const struct judged_debt *d, struct buf *out)
+static enum gz_err write_costs_request(const struct judgment_debt_summary *d, struct buf *out)
 {
-    const int64_t costs = d->counted.sums.left[OWED_COSTS], fee = d->counted.sums.left[OWED_FEE];
+    const int64_t costs = d->calculated.sums.balances[OWED_COSTS],
+                  fee = d->calculated.sums.balances[OWED_COURT_FEE];
     if (costs + fee == 0) return GZ_OK;
     TRY(append_debtor_names(d, out));
     if (costs > 0) TRY(append_prefixed_yuan("支付实现债权的费用", costs, out));
@@ -152,30 +159,32 @@ static enum gz_err write_costs_order(const struct judged_debt *d, struct buf *ou
 
 /* Appends the request to pay the additional statutory interest for late performance.
  * LAW 民事诉讼法#264 */
-static enum gz_err write_delay_interest_order(const struct judged_debt *d, struct buf *out)
+static enum gz_err write_delay_interest_request(const struct judgment_debt_summary *d,
+                                                struct buf                         *out)
 {
-    if (d->owed.delay == 0) return GZ_OK;
+    if (d->owed.delay_interest == 0) return GZ_OK;
     TRY(append_debtor_names(d, out));
-    TRY(append_prefixed_yuan("支付迟延履行期间的加倍部分债务利息", d->owed.delay, out));
+    TRY(append_prefixed_yuan("支付迟延履行期间的加倍部分债务利息", d->owed.delay_interest, out));
     if (d->owed.principal == 0) return GZ_OK;
-    if (d->stopped_on.year != 0) return describe_bankruptcy_interest_stop(d, out);
+    if (d->interest_stopped_on.year != 0) return describe_bankruptcy_interest_stop(d, out);
     return append_prefixed_date("（暂计至", days_since_1970_or_zero(d->day),
                                 "），此后按日万分之一点七五计算至履行完毕之日", out);
 }
 
-static enum gz_err write_instalments_order(const struct judged_debt *d, struct buf *out)
+static enum gz_err write_instalments_due_sentence(const struct judgment_debt_summary *d,
+                                                  struct buf                         *out)
 {
-    if (d->part->instalments.n == 0 || d->owed.due == d->owed.total) return GZ_OK;
-    return append_prefixed_yuan("上述款项分期履行，其中已经到期未付的为", d->owed.due, out);
+    if (d->operative_part->instalments.n == 0 || d->owed.overdue == d->owed.total) return GZ_OK;
+    return append_prefixed_yuan("上述款项分期履行，其中已经到期未付的为", d->owed.overdue, out);
 }
 
-static enum gz_err write_guarantor_orders(const struct judged_debt *d, struct buf *out)
+static enum gz_err write_guarantor_requests(const struct judgment_debt_summary *d, struct buf *out)
 {
     POOL_EACH(one, d->liable) {
         const struct liable_party *as = &one->judged;
         const bool                 is_general = as->liability == LIABLE_GENERAL;
         if (!is_general && as->liability != LIABLE_JOINT) continue;
-        if (party_has_paid_liability_cap(one) || one->gone_on.year != 0) continue;
+        if (party_has_paid_liability_cap(one) || one->ceased_on.year != 0) continue;
         TRY(buf_add_all(out, out->n == 0 ? "" : "；", one->name, "对上述债务"));
         if (is_general) TRY(buf_add_str(out, "就债务人的财产依法强制执行仍不能履行的部分"));
         if (as->limit > 0) {
@@ -184,72 +193,81 @@ static enum gz_err write_guarantor_orders(const struct judged_debt *d, struct bu
             TRY(buf_add_str(out, as->is_principal_limit ? "及相应的利息、费用范围内" : "内"));
         }
         TRY(buf_add_str(out, is_general ? "承担保证责任" : "承担连带清偿责任"));
-        if (one->has_paid_some)
+        if (one->has_used_part_of_cap)
             TRY(append_prefixed_yuan("，扣除其已经支付的，尚余", one->limit_left, out));
     }
     return GZ_OK;
 }
 
-static enum gz_err write_other_orders(const struct judged_debt *d, struct buf *out)
+static enum gz_err write_other_relief_request(const struct judgment_debt_summary *d,
+                                              struct buf                         *out)
 {
-    return buf_add_str(out, d->part->other);
+    return buf_add_str(out, d->operative_part->other_orders);
 }
 
-static enum gz_err write_arrears_order(const struct judged_debt *d, struct buf *out)
+static enum gz_err write_overdue_instalments_request(const struct judgment_debt_summary *d,
+                                                     struct buf                         *out)
 {
     TRY(append_debtor_names(d, out));
-    TRY(append_prefixed_yuan("支付已经到期未付的分期款项", d->owed.due, out));
-    const int64_t added = d->counted.sums.left[OWED_LATE] + d->owed.delay;
-    if (added == 0 || added > d->owed.due) return GZ_OK;
+    TRY(append_prefixed_yuan("支付已经到期未付的分期款项", d->owed.overdue, out));
+    const int64_t added = d->calculated.sums.balances[OWED_LATE_PENALTY] + d->owed.delay_interest;
+    if (added == 0 || added > d->owed.overdue) return GZ_OK;
     TRY(append_prefixed_yuan("（含迟延履行的利息、违约金", added, out));
     return buf_add_str(out, "，此后继续计算至履行完毕之日）");
 }
 
-/* --- the lists of orders ---------------------------------------------------------------------- */
+/* --- assembling the list of enforcement requests ---------------------------------------------- */
 
-typedef enum gz_err (*order_writer)(const struct judged_debt *d, struct buf *out);
+typedef enum gz_err (*order_writer)(const struct judgment_debt_summary *d, struct buf *out);
 
-/* Runs each writer in the NULL-terminated list `sentences`, and collects their sentences in *out.
- * *out is a new array, even on failure. */
-static enum gz_err write_orders(const struct judged_debt *d, const order_writer *sentences,
-                                json_t **out)
+/* Calls each function in the NULL-terminated list `writers`, and collects the sentences that they
+ * write in the new JSON array *out. The caller must release *out even on failure. */
+static enum gz_err write_request_sentences(const struct judgment_debt_summary *d,
+                                           const order_writer *writers, json_t **out)
 {
     *out = json_array();
-    for (; d->owed.total > 0 && *sentences != NULL; sentences++) {
-        DEFER(wiped_buf_fini) struct buf words = {0};
-        TRY((*sentences)(d, &words));
-        if (words.n == 0) continue;
-        TRY(buf_add_str(&words, "。"));
-        TRY(json_append(*out, json_of_bytes(buf_bytes(&words))));
+    for (; d->owed.total > 0 && *writers != NULL; writers++) {
+        DEFER(wiped_buf_fini) struct buf sentence = {0};
+        TRY((*writers)(d, &sentence));
+        if (sentence.n == 0) continue;
+        TRY(buf_add_str(&sentence, "。"));
+        TRY(json_append(*out, json_of_bytes(buf_bytes(&sentence))));
     }
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-enum gz_err enforcement_requests_write(struct judged_debt *d)
+enum gz_err enforcement_requests_write_sentences(struct judgment_debt_summary *d)
 {
-    static const order_writer sentences[] = {write_principal_order,   write_interest_order,
-                                             write_damages_order,     write_late_penalty_order,
-                                             write_costs_order,       write_delay_interest_order,
-                                             write_instalments_order, write_guarantor_orders,
-                                             write_other_orders,      NULL};
-    return write_orders(d, sentences, &d->orders);
+    static const order_writer sentences[] = {write_principal_request,
+                                             write_interest_request,
+                                             write_damages_request,
+                                             write_late_penalty_request,
+                                             write_costs_request,
+                                             write_delay_interest_request,
+                                             write_instalments_due_sentence,
+                                             write_guarantor_requests,
+                                             write_other_relief_request,
+                                             NULL};
+    return write_request_sentences(d, sentences, &d->orders);
 }
 
-enum gz_err enforcement_requests_for_arrears(const struct judged_debt *d, json_t **out)
+enum gz_err enforcement_requests_write_for_arrears(const struct judgment_debt_summary *d,
+                                                   json_t                            **out)
 {
-    static const order_writer sentences[] = {write_arrears_order, write_guarantor_orders,
-                                             write_other_orders, NULL};
-    return write_orders(d, sentences, out);
+    static const order_writer sentences[] = {write_overdue_instalments_request,
+                                             write_guarantor_requests, write_other_relief_request,
+                                             NULL};
+    return write_request_sentences(d, sentences, out);
 }
 
-struct awarded_items list_awarded_items(struct awarded_sums s)
+struct labelled_awarded_sums label_awarded_sums(struct awarded_sums s)
 {
-    return (struct awarded_items){{{"本金", s.principal},
-                                   {"利息", s.interest},
-                                   {"罚息", s.penalty},
-                                   {"复利", s.compound},
-                                   {"违约金", s.damages},
-                                   {"实现债权的费用", s.costs},
-                                   {"诉讼费", s.fee}},
-                                  awarded_sums_total(s) + s.fee};
+    return (struct labelled_awarded_sums){{{"本金", s.principal},
+                                           {"利息", s.interest},
+                                           {"罚息", s.penalty},
+                                           {"复利", s.compound},
+                                           {"违约金", s.damages},
+                                           {"实现债权的费用", s.costs},
+                                           {"诉讼费", s.fee}},
+                                          awarded_sums_total(s) + s.fee};
 }

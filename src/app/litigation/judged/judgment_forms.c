@@ -3,10 +3,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/history/court_operative_part.h"
+#include "app/litigation/history/court_sent_operative_part.h"
 #include "app/litigation/history/suit_progress.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 #include "litigation/court_fee.h"
 #include "litigation/json_value_parsers.h"
 
@@ -17,22 +17,22 @@
 
 static const struct form_field proof_field = {"proof", "扫描件", TYPED_FILE, OPTIONAL};
 
-static void add_prefilled_field(struct form *form, struct form_field f, const char *known)
+static void add_prefilled_field(struct form *form, struct form_field f, const char *prefill)
 {
-    form_offer_and_read_field(form, &f, known[0] == 0 ? NULL : known);
+    form_declare_and_read_field(form, &f, prefill[0] == 0 ? NULL : prefill);
 }
 
 /* Adds a multiple-choice field to the form, and takes ownership of its array of options. */
-static void add_prefilled_choice(struct form *form, struct form_field f, const char *known,
+static void add_prefilled_choice(struct form *form, struct form_field f, const char *prefill,
                                  json_t *options)
 {
     f.type = TYPED_CHOICE;
     f.options = options;
-    add_prefilled_field(form, f, known);
+    add_prefilled_field(form, f, prefill);
     json_decref(options);
 }
 
-/* --- the operative part ----------------------------------------------------------------------- */
+/* --- the form for entering what a judgment or settlement orders ------------------------------- */
 
 static const struct form_field fee_fields[] = {
     {"fee", "被告负担的诉讼费", SUM,
@@ -41,15 +41,16 @@ static const struct form_field fee_fields[] = {
     {"own_fee", "本行负担的诉讼费", SUM, OPTIONAL, .hint = "用于估算法院应退还的金额。"},
     {0}};
 
-/* Whether the court charged the full fee rather than half. It may have charged for the first claim
- * or the amended one, so the nearest of the four possible fees decides. */
-static bool is_full_court_fee(const struct filed_claim *asked, int64_t charged)
+/* Returns true if the court charged the full fee rather than half. The fee may be based on the
+ * original claim or the amended one, so `charged` is compared with the full and half fee of both,
+ * and the nearest decides. */
+static bool is_full_court_fee(const struct filed_claim *claim, int64_t charged)
 {
-    const int64_t totals[] = {asked->first_total, asked->total};
+    const int64_t totals[] = {claim->original_total, claim->total};
     int64_t       off_full = INT64_MAX, off_half = INT64_MAX;
     for (size_t i = 0; i < COUNT_OF(totals); i++) {
         if (totals[i] <= 0) continue;
-        const int64_t full = (int64_t)court_fee_of(totals[i]).full;
+        const int64_t full = (int64_t)court_fee_for_claim_amount(totals[i]).full_fee;
         if (llabs(charged - full) < off_full) off_full = llabs(charged - full);
         if (llabs(charged - full / 2) < off_half) off_half = llabs(charged - full / 2);
     }
@@ -58,12 +59,12 @@ static bool is_full_court_fee(const struct filed_claim *asked, int64_t charged)
 
 /* Returns half of the court fee. The court halves the fee before it rounds, so the result may be
  * one fen less than half of the rounded fee. */
-static int64_t halve_fee(const struct filed_claim *asked, int64_t charged)
+static int64_t halve_court_fee(const struct filed_claim *claim, int64_t charged)
 {
-    const int64_t totals[] = {asked->total, asked->first_total};
+    const int64_t totals[] = {claim->total, claim->original_total};
     for (size_t i = 0; i < COUNT_OF(totals); i++)
-        if (totals[i] > 0 && (int64_t)court_fee_of(totals[i]).full == charged)
-            return (int64_t)court_fee_of(totals[i]).half;
+        if (totals[i] > 0 && (int64_t)court_fee_for_claim_amount(totals[i]).full_fee == charged)
+            return (int64_t)court_fee_for_claim_amount(totals[i]).halved_fee;
     return (charged + 1) / 2;
 }
 
@@ -71,59 +72,61 @@ static int64_t halve_fee(const struct filed_claim *asked, int64_t charged)
  * only once.
  * LAW 诉讼费用交纳办法#15, #16 */
 static int64_t court_fee_to_prefill(const struct decided_suit_context *s,
-                                    enum decision_document_kind        paper)
+                                    enum decision_document_kind        document_kind)
 {
-    const struct filed_claim *asked = &s->debt->asked;
+    const struct filed_claim *asked = &s->debt->claim;
     const struct loan_event  *accepted =
-        suit_progress_last_event(s->history, s->reference, ON(ACCEPTED));
+        suit_last_event_of_kinds(s->history, s->reference, ON(ACCEPTED));
     const int64_t charged = asked->sums.fee;
-    const bool    is_halved = paper == DECIDED_BY_SETTLEMENT ||
-                           loan_event_has_choice(accepted, WAY_SIMPLE) ||
-                           loan_event_has_choice(accepted, WAY_SMALL);
-    return is_halved && is_full_court_fee(asked, charged) ? halve_fee(asked, charged) : charged;
+    const bool    is_halved = document_kind == DECIDED_BY_SETTLEMENT ||
+                           loan_event_has_choice_value(accepted, PROCEDURE_TYPE_SUMMARY) ||
+                           loan_event_has_choice_value(accepted, PROCEDURE_TYPE_SMALL_CLAIM);
+    return is_halved && is_full_court_fee(asked, charged) ? halve_court_fee(asked, charged)
+                                                          : charged;
 }
 
-static struct liable_party party_as_sued(const struct sued_party *sued)
+static struct liable_party liable_party_from_sued_party(const struct sued_party *sued)
 {
     struct money max = {0};
-    if (sued->max != NULL) (void)input_money_decode(bytes_str(sued->max), &max);
+    if (sued->max_liability != NULL) (void)input_money_decode(bytes_str(sued->max_liability), &max);
     return (struct liable_party){sued->key, sued->liability, money_fen(max), false, 0};
 }
 
 /* How the form prefills the liability of a defendant whom the operative part does not name: as the
  * bank claimed it, or blank. */
-enum unnamed_party_prefill { UNNAMED_AS_SUED, UNNAMED_LEFT_OPEN };
-static void prefill_parties(const struct filed_claim *asked, struct liable_parties named,
-                            enum unnamed_party_prefill unnamed, json_t *known)
+enum unnamed_defendant_prefill { UNNAMED_AS_SUED, UNNAMED_LEFT_OPEN };
+static void prefill_party_liabilities(const struct filed_claim *claim, struct liable_parties named,
+                                      enum unnamed_defendant_prefill unnamed, json_t *answers)
 {
-    POOL_EACH(sued, asked->liable) {
-        struct liable_party party = party_as_sued(sued);
+    POOL_EACH(sued, claim->liable) {
+        struct liable_party party = liable_party_from_sued_party(sued);
         if (unnamed == UNNAMED_LEFT_OPEN) party.liability = LIABLE_UNNAMED;
         POOL_EACH(one, named)
             if (strcmp(one->key, sued->key) == 0) party = *one;
-        party.place = (int)(sued - asked->liable.all) + 1;
-        operative_form_set_party_answers(&party, known);
+        party.party_number = (int)(sued - claim->liable.all) + 1;
+        judgment_form_set_party_answers(&party, answers);
     }
 }
 
 static json_t *prefill_from_operative_part(const struct decided_suit_context *s,
                                            const json_t *stored, const struct operative_part *part,
-                                           enum unnamed_party_prefill unnamed)
+                                           enum unnamed_defendant_prefill unnamed)
 {
     json_t *known = json_deep_copy(stored);
-    operative_form_set_rate_answers(part->accrues, part->sums, known);
-    prefill_parties(&s->debt->asked, part->liable, unnamed, known);
+    judgment_form_set_rate_answers(part->accruals, part->sums, known);
+    prefill_party_liabilities(&s->debt->claim, part->liable, unnamed, known);
     return known;
 }
 
-/* Returns the form's default answers from the agreed repayment plan. The plan identifies the
- * borrower by key, so his position in the form is looked up like any other party's. */
+/* Returns the default answers for the form of a court settlement, taken from the agreed repayment
+ * plan. Each liable party in the plan is matched by its key to a defendant in the form. */
 static json_t *prefill_from_repayment_plan(const struct decided_suit_context *s)
 {
-    struct operative_terms planned = *s->debt->planned;
+    struct judgment_orders planned = *s->debt->plan_terms;
     planned.liable.n = 0;
-    json_t *known = operative_to_form_answers(&planned);
-    prefill_parties(&s->debt->asked, s->debt->planned->liable, UNNAMED_LEFT_OPEN, known);
+    json_t *known = judgment_orders_to_form_answers(&planned);
+    prefill_party_liabilities(&s->debt->claim, s->debt->plan_terms->liable, UNNAMED_LEFT_OPEN,
+                              known);
     return known;
 }
 
@@ -131,94 +134,99 @@ static json_t *prefill_from_repayment_plan(const struct decided_suit_context *s)
  * if those are known: a suit that was fetched back from the court after a database restore may lack
  * them. */
 static json_t *prefill_from_claim(const struct decided_suit_context *s,
-                                  enum decision_document_kind        paper)
+                                  enum decision_document_kind        document_kind)
 {
-    struct filed_claim asked = s->debt->asked;
-    asked.sums.fee = court_fee_to_prefill(s, paper);
+    struct filed_claim asked = s->debt->claim;
+    asked.sums.fee = court_fee_to_prefill(s, document_kind);
     json_t *known = filed_claim_encode(&asked);
     json_object_del(known, "rate");
-    if (asked.rate[0] != 0)
-        json_member_set(known, "runs", bytes_str(later_interest_words[RUNS_AS_CONTRACT]));
-    prefill_parties(&asked, (struct liable_parties){0}, UNNAMED_AS_SUED, known);
+    if (asked.penalty_rate[0] != 0)
+        json_member_set(known, "runs",
+                        bytes_str(later_interest_labels[CONTINUING_AT_CONTRACT_RATE]));
+    prefill_party_liabilities(&asked, (struct liable_parties){0}, UNNAMED_AS_SUED, known);
     return known;
 }
 
-/* Returns the default answers of the form for an operative part, as a new object. A judgment's
- * payment period is not carried over to a settlement. */
+/* Returns the default answers for the form in which staff enter what the court ordered, as a new
+ * object. The form for a settlement does not inherit the payment period of an earlier judgment. */
 static json_t *prefill_operative_part_form(const struct decided_suit_context *s,
-                                           enum decision_document_kind        paper)
+                                           enum decision_document_kind        document_kind)
 {
-    const struct court_operative_part *told = court_operative_part_to_prefill(s->debt->suit);
-    const struct judgment_entry *last = judgment_last_operative_part(s->history, s->reference);
-    const bool                   is_agreed = paper == DECIDED_BY_SETTLEMENT;
-    if (told != NULL && told->part.paper == paper)
-        return prefill_from_operative_part(s, told->stored, &told->part, UNNAMED_LEFT_OPEN);
-    if (is_agreed && s->debt->planned != NULL) return prefill_from_repayment_plan(s);
+    const struct court_operative_part *court_part = court_operative_part_to_prefill(s->debt->suit);
+    const struct judgment_entry       *last =
+        judgment_last_entered_operative_part(s->history, s->reference);
+    const bool is_agreed = document_kind == DECIDED_BY_SETTLEMENT;
+    if (court_part != NULL && court_part->part.document_kind == document_kind)
+        return prefill_from_operative_part(s, court_part->entry_json, &court_part->part,
+                                           UNNAMED_LEFT_OPEN);
+    if (is_agreed && s->debt->plan_terms != NULL) return prefill_from_repayment_plan(s);
     json_t *known = last != NULL
                         ? prefill_from_operative_part(s, last->stored, last->part, UNNAMED_AS_SUED)
-                        : prefill_from_claim(s, paper);
-    if (is_agreed && (last == NULL || last->part->paper != paper)) json_object_del(known, "days");
+                        : prefill_from_claim(s, document_kind);
+    if (is_agreed && (last == NULL || last->part->document_kind != document_kind))
+        json_object_del(known, "days");
     return known;
 }
 
-/* Adds the field "reason" if the form corrects an operative part. If the court has sent its version
- * as data, the reason is prefilled, so that one click accepts that version. */
+/* Adds the form field "reason" if staff are correcting the court's orders as entered earlier. If
+ * the court has sent its orders as structured data, the reason is prefilled, so that one click
+ * accepts the court's version. */
 static void add_correction_fields(struct form *form, const struct decided_suit_context *s)
 {
-    const bool is_told = court_operative_part_to_prefill(s->debt->suit) != NULL;
+    const bool has_court_data = court_operative_part_to_prefill(s->debt->suit) != NULL;
     if (judgment_current_operative_part(s->history, s->reference) != NULL)
         add_prefilled_field(form, FIELD("reason", "理由", TEXT),
-                            is_told ? "按法院确认的判项更正" : "");
+                            has_court_data ? "按法院确认的判项更正" : "");
 }
 
-struct operative_terms judgment_form_read_operative_part(struct form                       *form,
+struct judgment_orders judgment_form_read_operative_part(struct form                       *form,
                                                          const struct decided_suit_context *s,
-                                                         enum decision_document_kind        paper,
-                                                         struct pool                       *pool)
+                                                         enum decision_document_kind document_kind,
+                                                         struct memory_pool         *pool)
 {
-    const struct filed_claim *asked = &s->debt->asked;
-    DEFER(json_unref) json_t *known = prefill_operative_part_form(s, paper);
-    struct operative_form     f = {paper,
-                                   days_since_1970_or_zero(s->debt->decided_on),
-                                   asked->day_base,
-                                   .has_contract_rates = asked->rate[0] != 0,
-                                   .fee_fields = fee_fields,
-                                   .other_hint =
-                                       "如优先受偿权。将原文写入执行申请书，未获支持的请删除。",
-                                   .known = known};
+    const struct filed_claim   *asked = &s->debt->claim;
+    DEFER(json_unref) json_t   *known = prefill_operative_part_form(s, document_kind);
+    struct judgment_orders_form f = {document_kind,
+                                     days_since_1970_or_zero(s->debt->decided_on),
+                                     asked->days_per_year,
+                                     .has_contract_rates = asked->penalty_rate[0] != 0,
+                                     .fee_fields = fee_fields,
+                                     .other_hint =
+                                         "如优先受偿权。将原文写入执行申请书，未获支持的请删除。",
+                                     .initial_values = known};
     POOL_EACH(sued, asked->liable) {
-        const struct operative_defendant d = {(int)f.defendants.n + 1, sued->name, sued->key,
-                                              sued->liability};
+        const struct judgment_form_defendant d = {(int)f.defendants.n + 1, sued->name, sued->key,
+                                                  sued->liability};
         POOL_APPEND(pool, f.defendants, &d);
     }
-    operative_form_offer_fields(form, &f);
+    judgment_form_declare_fields(form, &f);
     add_prefilled_field(
         form, FIELD("grounds", "裁判理由", TEXT, OPTIONAL, .hint = "与请求不一致的，请写明原因。"),
         json_member_str(known, "grounds"));
-    form_offer_and_read_field(form, &proof_field, NULL);
+    form_declare_and_read_field(form, &proof_field, NULL);
     add_correction_fields(form, s);
     if (known == NULL) form->failure = GZ_MEMORY;
-    return operative_form_read(form, &f, pool);
+    return judgment_form_read_orders(form, &f, pool);
 }
 
 static void add_operative_part_fields(struct form *form, const struct decided_suit_context *s,
-                                      enum decision_document_kind paper)
+                                      enum decision_document_kind document_kind)
 {
-    DEFER(pool_fini) struct pool pool = {0};
-    (void)judgment_form_read_operative_part(form, s, paper, &pool);
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    (void)judgment_form_read_operative_part(form, s, document_kind, &pool);
 }
 
-void judgment_form_ask_judgment(struct form *form, const struct decided_suit_context *s)
+void judgment_form_define_judgment(struct form *form, const struct decided_suit_context *s)
 {
     add_operative_part_fields(form, s, DECIDED_BY_JUDGMENT);
 }
 
-void judgment_form_ask_settlement(struct form *form, const struct decided_suit_context *s)
+void judgment_form_define_settlement(struct form *form, const struct decided_suit_context *s)
 {
     add_operative_part_fields(form, s, DECIDED_BY_SETTLEMENT);
 }
 
-/* --- money and leads -------------------------------------------------------------------------- */
+/* --- forms for money received and leads to assets --------------------------------------------- */
 
 /* Returns the debtors' names: from the operative part if it is entered, or else all defendants. */
 static json_t *debtor_names(const struct decided_suit_context *s)
@@ -227,12 +235,12 @@ static json_t *debtor_names(const struct decided_suit_context *s)
     POOL_EACH(one, s->debt->liable)
         if (one->judged.liability != LIABLE_NONE)
             json_array_append_new(names, json_string(one->name));
-    if (s->debt->part != NULL) return names;
-    POOL_EACH(one, s->debt->asked.liable) json_array_append_new(names, json_string(one->name));
+    if (s->debt->operative_part != NULL) return names;
+    POOL_EACH(one, s->debt->claim.liable) json_array_append_new(names, json_string(one->name));
     return names;
 }
 
-void judgment_form_ask_transfer(struct form *form, const struct decided_suit_context *s)
+void judgment_form_define_money_received(struct form *form, const struct decided_suit_context *s)
 {
     add_prefilled_field(form, FIELD("on", "到账日", .type = TYPED_DAY), "");
     add_prefilled_field(form, FIELD("amount", "金额", SUM), "");
@@ -248,10 +256,10 @@ void judgment_form_ask_transfer(struct form *form, const struct decided_suit_con
                         FIELD("voucher_no", "核心交易流水号", TEXT, OPTIONAL,
                               .hint = "已入账的请填写，以准确对应该笔款项。"),
                         "");
-    form_offer_and_read_field(form, &proof_field, NULL);
+    form_declare_and_read_field(form, &proof_field, NULL);
 }
 
-void judgment_form_ask_asset_lead(struct form *form, const struct decided_suit_context *s)
+void judgment_form_define_asset_lead(struct form *form, const struct decided_suit_context *s)
 {
     json_t     *names = debtor_names(s);
     const char *only =
@@ -264,24 +272,26 @@ void judgment_form_ask_asset_lead(struct form *form, const struct decided_suit_c
         "");
 }
 
-void judgment_form_ask_reason(struct form *form, const struct decided_suit_context *s)
+void judgment_form_define_reason_field(struct form *form, const struct decided_suit_context *s)
 {
     (void)s;
     add_prefilled_field(form, FIELD("reason", "理由", TEXT), "");
 }
 
-json_t *judgment_form_fields_json(judgment_form_builder *ask, const struct decided_suit_context *s)
+json_t *judgment_form_fields_json(judgment_form_builder             *define_fields,
+                                  const struct decided_suit_context *s)
 {
     DEFER(form_fini) struct form form = {0};
-    ask(&form, s);
+    define_fields(&form, s);
     return json_incref(form.fields);
 }
 
-enum gz_err judgment_form_read(judgment_form_builder *ask, const struct decided_suit_context *s,
-                               const json_t *said, json_t *entry, struct buf *why)
+enum gz_err judgment_form_read(judgment_form_builder             *define_fields,
+                               const struct decided_suit_context *s, const json_t *submitted,
+                               json_t *entry, struct buf *why)
 {
-    DEFER(form_fini) struct form form = {.body = said, .today = s->today};
-    ask(&form, s);
-    TRY(form_finish(&form, why));
+    DEFER(form_fini) struct form form = {.body = submitted, .today = s->today};
+    define_fields(&form, s);
+    TRY(form_finish_and_report_errors(&form, why));
     return json_object_update(entry, form.values) == 0 ? GZ_OK : GZ_MEMORY;
 }

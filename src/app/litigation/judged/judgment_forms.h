@@ -3,40 +3,44 @@
 #pragma once
 #include <jansson.h>
 
-#include "app/form/operative_form.h"
-#include "app/litigation/judged/judged_debt.h"
+#include "app/form/judgment_orders_form.h"
+#include "app/litigation/judged/judgment_debt_summary.h"
 
 #define MONEY_FROM_COURT "法院执行款"
 enum { JUDGED_LINE_MAX = 500 /* characters in one text field */ };
 
 /* The suit that a form is about. All fields are borrowed. */
 struct decided_suit_context {
-    const char                *reference;
-    const struct loan_history *history;
-    const struct judged_debt  *debt;
-    struct date                today;
+    const char                         *reference;
+    const struct loan_history          *history;
+    const struct judgment_debt_summary *debt;
+    struct date                         today;
 };
 
-/* Each function below defines the fields of one form (app/form/form.h). The form for an operative
- * part is prefilled from the first available source: the court's data, the operative part in force,
- * the agreed repayment plan, an earlier instance's operative part, or the bank's claim. The fields
- * for its parties are `liable.1`, `max.1` and so on. */
-void         judgment_form_ask_judgment(struct form *form, const struct decided_suit_context *s);
-void         judgment_form_ask_settlement(struct form *form, const struct decided_suit_context *s);
-void         judgment_form_ask_transfer(struct form *form, const struct decided_suit_context *s);
-void         judgment_form_ask_asset_lead(struct form *form, const struct decided_suit_context *s);
-void         judgment_form_ask_reason(struct form *form, const struct decided_suit_context *s);
+/* Each function below defines the fields of one form (app/form/input_form.h). The form for an
+ * operative part is prefilled from the first available source: the court's data, the operative part
+ * in force, the agreed repayment plan, an earlier instance's operative part, or the bank's claim.
+ * The fields for its parties are `liable.1`, `max.1` and so on. */
+void judgment_form_define_judgment(struct form *form, const struct decided_suit_context *s);
+void judgment_form_define_settlement(struct form *form, const struct decided_suit_context *s);
+void judgment_form_define_money_received(struct form *form, const struct decided_suit_context *s);
+void judgment_form_define_asset_lead(struct form *form, const struct decided_suit_context *s);
+void judgment_form_define_reason_field(struct form *form, const struct decided_suit_context *s);
 typedef void judgment_form_builder(struct form *form, const struct decided_suit_context *s);
 
-/* Returns the fields that the form function `ask` defines, as a new JSON array for the web UI. */
-json_t *judgment_form_fields_json(judgment_form_builder *ask, const struct decided_suit_context *s);
+/* Returns the fields that the form function `define_fields` defines, as a new JSON array for the
+ * web UI. */
+json_t     *judgment_form_fields_json(judgment_form_builder             *define_fields,
+                                      const struct decided_suit_context *s);
 /* Validates the submitted form and sets each value in `entry`. GZ_MALFORMED: *why names every
  * invalid field. */
-enum gz_err judgment_form_read(judgment_form_builder *ask, const struct decided_suit_context *s,
-                               const json_t *said, json_t *entry, struct buf *why);
+enum gz_err judgment_form_read(judgment_form_builder             *define_fields,
+                               const struct decided_suit_context *s, const json_t *submitted,
+                               json_t *entry, struct buf *why);
+
 /* Adds the fields for an operative part to the form, and returns the operative part that the form's
  * answers describe. */
-struct operative_terms judgment_form_read_operative_part(struct form                       *form,
+struct judgment_orders judgment_form_read_operative_part(struct form                       *form,
                                                          const struct decided_suit_context *s,
-                                                         enum decision_document_kind        paper,
-                                                         struct pool                       *pool);
+                                                         enum decision_document_kind document_kind,
+                                                         struct memory_pool         *pool);

@@ -1,10 +1,10 @@
 app_sources += files(
   'filed_claim.c',
-  'enter_judgment.c',
-  'judged_debt.c',
+  'enter_judgment_details.c',
+  'judgment_debt_summary.c',
   'judgment_forms.c',
   'enforcement_requests.c',
-  'plan_as_settlement.c',
-  'read_operative_part.c',
-  'recoveries.c',
+  'repayment_plan_to_settlement.c',
+  'parse_operative_part_form.c',
+  'print_recovered_payments.c',
 )

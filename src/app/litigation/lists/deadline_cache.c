@@ -4,12 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/lists/enforcement_row.h"
+#include "app/litigation/lists/enforcement_list_row.h"
 #include "app/litigation/lists/settlement_cache.h"
-#include "app/litigation/lists/suit_stage.h"
+#include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/history/debt_json.h"
-#include "app/litigation/history/history_json.h"
-#include "app/loan/loan_claim.h"
+#include "app/litigation/history/loan_history_json.h"
+#include "app/loan/loan_claim_calculation.h"
 #include "app/loan/loan_access_scope.h"
 #include "app/record/loan_text_encryption.h"
 #include "base/beijing.h"
@@ -17,10 +17,10 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 #include "store/evidence/matter.h"
 #include "store/litigation/loan_history_cache.h"
-#include "store/litigation/loan_change.h"
+#include "store/litigation/loan_change_feed.h"
 
 enum {
     BATCH_HISTORIES = 50,
@@ -30,33 +30,34 @@ enum {
     DAYS_HELD = 2,
 };
 
-struct cached_day_results {
+struct cached_deadlines_for_day {
     int64_t              day; /* days since 1970; 0: not calculated */
     /* The deadlines for the to-do list, and the further ones that only the calendar shows. */
-    struct deadline_rows rows, ahead;
+    struct deadline_rows todo_rows, calendar_rows;
 
-    /* True if a court owes a refund of its fee. The task of claiming the refund is listed before
-     * the refund's deadline is. */
+    /* True if a court owes the bank a refund of a court fee. The task of claiming the refund
+     * appears on the to-do list earlier than the refund's deadline does. */
     bool                   has_refund;
     struct optional_amount owed;
     /* The debts as JSON texts, keyed by suit reference, with the key "" for the whole loan. */
     json_t                *debts;
-    struct buf             suits; /* array of struct suit_stage_input */
+    struct buf             stage_inputs; /* array of struct suit_stage_facts_entry */
     /* Array of struct suit_figures, in the order of the history's suits. */
     struct buf             figures;
     /* The rows for the list of cases in enforcement, as JSON texts keyed by suit reference. */
     json_t                *enforcements;
 };
 struct cached_loan {
-    int64_t                   id;
+    int64_t                         id;
     /* The loan's history as JSON, which takes less memory than the decoded events. */
-    struct buf                text;
-    struct loan_history      *history; /* The decoded history, without its events. */
-    bool                      has_failed, has_undated_task;
+    struct buf                      history_json;
+    /* The loan's history, parsed from `history_json`, without its list of events. */
+    struct loan_history            *history;
+    bool                            has_failed, has_undated_task;
     /* The loan may have been destroyed or moved to another branch. */
-    bool                      is_stale;
-    struct loan_branch        lent_by;
-    struct cached_day_results days[DAYS_HELD]; /* indexed by day number modulo DAYS_HELD */
+    bool                            is_stale;
+    struct loan_branch              lent_by;
+    struct cached_deadlines_for_day days[DAYS_HELD]; /* indexed by day number modulo DAYS_HELD */
 };
 
 struct deadline_cache {
@@ -66,16 +67,16 @@ struct deadline_cache {
 
     /* How far the cache has read the database's logs of changed histories, changed loans, and
      * records that may move a loan to another branch. */
-    int64_t place, change, branch_record;
+    int64_t history_log_position, loan_change_position, branch_record_position;
 
     uint64_t changes; /* counts changes to the cached loans */
-    /* The last complete refresh: the change counter at which every loan was up to date, and the
-     * range of days for which its deadlines were calculated. */
-    struct last_complete_refresh {
+    /* Describes the last refresh that brought every loan up to date: the value of `changes` at that
+     * time, and the days for which deadlines were calculated. */
+    struct last_complete_cache_refresh {
         uint64_t changes;
         int64_t  first_day;
         int      days;
-    } counted;
+    } last_refresh;
 
     size_t               n, cap;
     struct cached_loan **loans; /* sorted by id */
@@ -83,13 +84,13 @@ struct deadline_cache {
     struct settlement_cache settlements;
 };
 
-static void cached_day_fini(struct cached_day_results *d)
+static void cached_day_fini(struct cached_deadlines_for_day *d)
 {
-    deadline_rows_fini(&d->rows);
-    deadline_rows_fini(&d->ahead);
+    deadline_rows_fini(&d->todo_rows);
+    deadline_rows_fini(&d->calendar_rows);
     json_decref(d->debts);
     json_decref(d->enforcements);
-    buf_fini(&d->suits);
+    buf_fini(&d->stage_inputs);
     buf_fini(&d->figures);
 }
 
@@ -99,7 +100,7 @@ static void cached_loan_free(struct cached_loan **loan)
     if (h == NULL) return;
     for (size_t i = 0; i < DAYS_HELD; i++) cached_day_fini(&h->days[i]);
     loan_history_free(&h->history);
-    wiped_buf_fini(&h->text);
+    wiped_buf_fini(&h->history_json);
     free(h);
     *loan = NULL;
 }
@@ -111,16 +112,16 @@ enum gz_err deadline_cache_new(const struct bank *bank, struct deadline_cache **
     b->bank = bank;
     (void)pthread_mutex_init(&b->lock, NULL);
     TRY(db_session_open(bank->pool, &b->db));
-    TRY(loan_changes_last_position(b->db, &b->change));
-    TRY(contract_records_newest_id(b->db, &b->branch_record));
+    TRY(loan_change_feed_last_position(b->db, &b->loan_change_position));
+    TRY(newest_contract_or_correction_id(b->db, &b->branch_record_position));
     *out = b;
     b = NULL;
     return GZ_OK;
 }
 
-void deadline_cache_free(struct deadline_cache **board)
+void deadline_cache_free(struct deadline_cache **cache)
 {
-    struct deadline_cache *b = *board;
+    struct deadline_cache *b = *cache;
     if (b == NULL) return;
     for (size_t i = 0; i < b->n; i++) cached_loan_free(&b->loans[i]);
     settlement_cache_fini(&b->settlements);
@@ -128,7 +129,7 @@ void deadline_cache_free(struct deadline_cache **board)
     db_close(&b->db);
     free((void *)b->loans);
     free(b);
-    *board = NULL;
+    *cache = NULL;
 }
 
 static void unlock_deadline_cache(pthread_mutex_t **lock)
@@ -136,7 +137,7 @@ static void unlock_deadline_cache(pthread_mutex_t **lock)
     pthread_mutex_unlock(*lock);
 }
 
-/* --- the cached loans ------------------------------------------------------------------------- */
+/* --- adding and removing cached loans --------------------------------------------------------- */
 
 /* Returns the index of the loan in b->loans, or the index at which to insert it. */
 static size_t index_of_loan(const struct deadline_cache *b, int64_t id)
@@ -150,7 +151,7 @@ static size_t index_of_loan(const struct deadline_cache *b, int64_t id)
     return at;
 }
 
-static void drop_loan(struct deadline_cache *b, int64_t id)
+static void remove_cached_loan(struct deadline_cache *b, int64_t id)
 {
     const size_t at = index_of_loan(b, id);
     if (at == b->n || b->loans[at]->id != id) return;
@@ -160,9 +161,9 @@ static void drop_loan(struct deadline_cache *b, int64_t id)
 }
 
 /* Adds *loan to the cache and takes ownership of it. It replaces any loan with the same id. */
-static enum gz_err cache_loan(struct deadline_cache *b, struct cached_loan **loan)
+static enum gz_err put_loan_in_cache(struct deadline_cache *b, struct cached_loan **loan)
 {
-    drop_loan(b, (*loan)->id);
+    remove_cached_loan(b, (*loan)->id);
     if (b->n == b->cap) {
         const size_t         cap = b->cap == 0 ? 1024 : 2 * b->cap;
         struct cached_loan **loans = reallocarray((void *)b->loans, cap, sizeof(void *));
@@ -187,41 +188,43 @@ static bool is_todo_list_deadline(const struct deadline *row)
             row->state != DEADLINE_RUNNING);
 }
 
-static bool is_calendar_deadline(const struct deadline *row)
+static bool is_deadline_shown_in_calendar(const struct deadline *deadline)
 {
-    return row->code == LAST_DAY_FEE || row->code == LAST_DAY_SUPPLEMENT ||
-           row->code == LAST_DAY_HEARING || row->code == LAST_DAY_ACCEPT;
+    return deadline->code == LAST_DAY_FEE || deadline->code == LAST_DAY_SUPPLEMENT ||
+           deadline->code == LAST_DAY_HEARING || deadline->code == LAST_DAY_ACCEPT;
 }
 
 /* Returns the placeholder for a loan whose deadlines cannot be calculated. Any of those deadlines
  * may expire on any day, so the placeholder is due today. */
 struct deadline deadline_unknown_placeholder(struct date today)
 {
-    static const struct deadline_wording words = {
+    static const struct deadline_wording wording = {
         "uncounted", "无法计算期限",
-        .todo = "请运维人员对账，定位无法读取的记录；该笔贷款的期限暂由人工核对",
-        .loss = "可能错过诉讼时效和保证期间"};
+        .required_action = "请运维人员对账，定位无法读取的记录；该笔贷款的期限暂由人工核对",
+        .consequence = "可能错过诉讼时效和保证期间"};
     struct deadline row = deadline_blank;
-    row.words = &words;
+    row.wording = &wording;
     row.from = row.last = today;
     row.state = DEADLINE_DOUBTFUL;
     row.level = DEADLINE_RED;
     return row;
 }
 
-/* Calculates the loan's deadlines, and fills to->rows and to->ahead. *all receives every deadline,
- * listed or not, and stays empty if the calculation fails. */
-static enum gz_err calculate_listed_deadlines(const struct cached_loan  *h,
-                                              const struct loan_history *history,
-                                              struct cached_day_results *to,
-                                              struct deadline_rows      *all)
+/* Calculates the loan's deadlines, and fills to->todo_rows and to->calendar_rows. *all receives
+ * every deadline, listed or not, and stays empty if the calculation fails. */
+static enum gz_err calculate_listed_deadlines(const struct cached_loan        *h,
+                                              const struct loan_history       *history,
+                                              struct cached_deadlines_for_day *to,
+                                              struct deadline_rows            *all)
 {
-    DEFER(pool_fini) struct pool pool = {0};
-    /* Both arrays are allocated in a local memory pool, and borrow their texts. */
-    struct deadline_rows         listed = {0}, ahead = {0};
-    const struct date            day = date_of_days(to->day);
-    const struct deadline        uncounted = deadline_unknown_placeholder(day);
-    const enum gz_err e = history == NULL ? GZ_CORRUPT : deadline_rows_of(history, day, NULL, all);
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    /* These two arrays are allocated in the local memory pool. Their deadlines point to texts that
+     * they do not own. */
+    struct deadline_rows                listed = {0}, ahead = {0};
+    const struct date                   day = date_of_days(to->day);
+    const struct deadline               uncounted = deadline_unknown_placeholder(day);
+    const enum gz_err                   e =
+        history == NULL ? GZ_CORRUPT : deadline_rows_calculate(history, day, NULL, all);
     if (e == GZ_MEMORY) return e;
     if (e != GZ_OK && !h->has_failed)
         log_line(LOG_WARNING, "screening", "no last days: %s matter=%lld", err_name(e),
@@ -229,18 +232,18 @@ static enum gz_err calculate_listed_deadlines(const struct cached_loan  *h,
     if (e != GZ_OK || h->has_failed) POOL_APPEND(&pool, listed, &uncounted);
     POOL_EACH(row, *all) {
         if (is_todo_list_deadline(row)) POOL_APPEND(&pool, listed, row);
-        else if (is_calendar_deadline(row)) POOL_APPEND(&pool, ahead, row);
+        else if (is_deadline_shown_in_calendar(row)) POOL_APPEND(&pool, ahead, row);
     }
     TRY(pool_check_allocations(&pool));
-    TRY(deadline_rows_copy(listed.all, listed.n, &to->rows));
-    return deadline_rows_copy(ahead.all, ahead.n, &to->ahead);
+    TRY(deadline_rows_copy(listed.all, listed.n, &to->todo_rows));
+    return deadline_rows_copy(ahead.all, ahead.n, &to->calendar_rows);
 }
 
 /* Decodes the cached loan's history from its JSON text. *out stays NULL if the text is damaged. */
 static enum gz_err load_history(const struct cached_loan *h, struct loan_history **out)
 {
     DEFER(json_unref)
-    json_t           *json = json_parse(buf_bytes(&h->text));
+    json_t           *json = json_parse(buf_bytes(&h->history_json));
     const enum gz_err e = loan_history_decode(json, out);
     return e == GZ_CORRUPT ? GZ_OK : e;
 }
@@ -252,8 +255,8 @@ static bool is_day_cached(const struct cached_loan *h, int64_t day)
 
 /* Stores the debt of a suit, or of the loan if suit is NULL, as JSON text. Text takes less memory
  * than an object, and lists are assembled from text anyway. */
-static enum gz_err cache_debt(const struct loan_history *history, const char *suit,
-                              struct cached_day_results *to)
+static enum gz_err cache_debt_as_json(const struct loan_history *history, const char *suit,
+                                      struct cached_deadlines_for_day *to)
 {
     DEFER(json_unref) json_t  *debt = debt_brief_json(history, suit, date_of_days(to->day));
     DEFER(buf_fini) struct buf text = {0};
@@ -262,48 +265,48 @@ static enum gz_err cache_debt(const struct loan_history *history, const char *su
     return json_put(to->debts, suit == NULL ? "" : suit, kept);
 }
 
-static enum gz_err calculate_debts(const struct loan_history *history,
-                                   struct cached_day_results *to)
+static enum gz_err cache_loan_and_suit_debts(const struct loan_history       *history,
+                                             struct cached_deadlines_for_day *to)
 {
     to->debts = json_object();
-    to->owed = debt_total(history, NULL, date_of_days(to->day));
-    POOL_EACH(suit, history->suits) TRY(cache_debt(history, suit->reference, to));
-    return cache_debt(history, NULL, to);
+    to->owed = debt_total_owed_on_day(history, NULL, date_of_days(to->day));
+    POOL_EACH(suit, history->suits) TRY(cache_debt_as_json(history, suit->reference, to));
+    return cache_debt_as_json(history, NULL, to);
 }
 
-static enum gz_err calculate_suit_stages_and_figures(int64_t                     loan_id,
-                                                     const struct loan_history  *history,
-                                                     const struct deadline_rows *deadlines,
-                                                     struct cached_day_results  *to)
+static enum gz_err calculate_suit_stages_and_figures(int64_t                          loan_id,
+                                                     const struct loan_history       *history,
+                                                     const struct deadline_rows      *deadlines,
+                                                     struct cached_deadlines_for_day *to)
 {
     POOL_EACH(suit, history->suits) {
-        struct suit_stage_input one = {.loan_id = loan_id};
+        struct suit_stage_facts_entry one = {.loan_id = loan_id};
         (void)snprintf(one.reference, sizeof one.reference, "%s", suit->reference);
-        TRY(suit_stage_facts(history, suit->reference, date_of_days(to->day), &one.facts));
-        TRY(buf_add(&to->suits, (struct bytes){(const uint8_t *)&one, sizeof one}));
-        struct suit_figures figures = {.fee = fee_status_of(history, suit, deadlines)};
+        TRY(suit_stage_gather_facts(history, suit->reference, date_of_days(to->day), &one.facts));
+        TRY(buf_add(&to->stage_inputs, (struct bytes){(const uint8_t *)&one, sizeof one}));
+        struct suit_figures figures = {.fee = court_fee_status_of_suit(history, suit, deadlines)};
         TRY(suit_figures_calculate(history, suit, &one.facts, date_of_days(to->day), &figures));
         TRY(buf_add(&to->figures, (struct bytes){(const uint8_t *)&figures, sizeof figures}));
         if (is_enforcement_stage(figures.stage))
-            TRY(enforcement_row_store(history, suit, deadlines, date_of_days(to->day),
-                                      &to->enforcements));
+            TRY(enforcement_row_add_to_json(history, suit, deadlines, date_of_days(to->day),
+                                            &to->enforcements));
     }
-    suit_figures_link_shared_debts(history, (void *)to->figures.p);
+    mark_suits_about_same_debt(history, (void *)to->figures.p);
     return GZ_OK;
 }
 
 static enum gz_err calculate_loan_for_day(struct cached_loan *h, const struct loan_history *history,
                                           int64_t day)
 {
-    DEFER(cached_day_fini) struct cached_day_results made = {.day = day};
-    DEFER(deadline_rows_fini) struct deadline_rows   deadlines = {0};
+    DEFER(cached_day_fini) struct cached_deadlines_for_day made = {.day = day};
+    DEFER(deadline_rows_fini) struct deadline_rows         deadlines = {0};
     TRY(calculate_listed_deadlines(h, history, &made, &deadlines));
     made.has_refund = deadline_rows_find(&deadlines, LAST_DAY_REFUND, NULL) != NULL;
-    if (history != NULL) TRY(calculate_debts(history, &made));
+    if (history != NULL) TRY(cache_loan_and_suit_debts(history, &made));
     if (history != NULL) TRY(calculate_suit_stages_and_figures(h->id, history, &deadlines, &made));
     cached_day_fini(&h->days[day % DAYS_HELD]);
     h->days[day % DAYS_HELD] = made;
-    made = (struct cached_day_results){0};
+    made = (struct cached_deadlines_for_day){0};
     return GZ_OK;
 }
 
@@ -320,7 +323,7 @@ static enum gz_err calculate_loan_for_days(struct cached_loan *h, int64_t first,
     return GZ_OK;
 }
 
-/* --- following the database ------------------------------------------------------------------- */
+/* --- loading changes from the database -------------------------------------------------------- */
 
 struct history_load_context {
     struct deadline_cache *b;
@@ -340,7 +343,7 @@ static bool has_undated_task(const struct loan_history *history)
 
 /* Reads a loan's database row. A damaged row leaves *m empty instead of failing, so that one loan
  * cannot hide all others. */
-static enum gz_err read_matter(struct db *db, int64_t id, struct matter *m)
+static enum gz_err read_loan_matter(struct db *db, int64_t id, struct matter *m)
 {
     const enum gz_err e = matter_get_id(db, id, m);
     if (e == GZ_CORRUPT) *m = (struct matter){0};
@@ -351,41 +354,42 @@ static enum gz_err read_matter(struct db *db, int64_t id, struct matter *m)
 static enum gz_err set_empty_history(struct db *db, struct cached_loan *h)
 {
     struct matter m;
-    TRY(read_matter(db, h->id, &m));
+    TRY(read_loan_matter(db, h->id, &m));
     h->history = loan_history_new();
     if (h->history == NULL) return GZ_MEMORY;
     h->history->id = pool_copy_string(&h->history->pool, bytes_str(m.handle));
-    return loan_history_check_memory(h->history);
+    return loan_history_check_allocations(h->history);
 }
 
 static enum gz_err decrypt_history(const struct history_load_context *x,
-                                   const struct cached_history       *kept)
+                                   const struct cached_loan_history  *kept)
 {
     DEFER(cached_loan_free) struct cached_loan *h = calloc(1, sizeof *h);
     if (h == NULL) return GZ_MEMORY;
-    *h =
-        (struct cached_loan){.id = kept->loan_id, .has_failed = kept->has_failed, .is_stale = true};
-    const enum gz_err e = kept->sealed.n == 0
+    *h = (struct cached_loan){
+        .id = kept->loan_id, .has_failed = kept->has_refresh_failed, .is_stale = true};
+    const enum gz_err e = kept->encrypted_history.n == 0
                               ? GZ_OK
                               : loan_text_decrypt(x->b->bank, x->b->db, h->id, CACHED_HISTORY_ABOUT,
-                                                  kept->sealed, &h->text);
+                                                  kept->encrypted_history, &h->history_json);
     if (e != GZ_OK && e != GZ_CORRUPT) return e;
     if (e == GZ_OK) TRY(load_history(h, &h->history));
     for (int i = 0; i < DAYS_HELD; i++) TRY(calculate_loan_for_day(h, h->history, x->today + i));
     if (h->history == NULL) TRY(set_empty_history(x->b->db, h));
-    event_list_fini(&h->history->events);
+    loan_event_list_fini(&h->history->events);
     h->has_undated_task = has_undated_task(h->history);
-    return cache_loan(x->b, &h);
+    return put_loan_in_cache(x->b, &h);
 }
 
-static enum gz_err load_changed_history(void *ctx, const struct cached_history *kept)
+static enum gz_err load_changed_history(void *ctx, const struct cached_loan_history *kept)
 {
     struct history_load_context *x = ctx;
-    const enum gz_err            e =
-        kept->sealed.n == 0 && !kept->has_failed ? GZ_ERASED : decrypt_history(x, kept);
-    if (e == GZ_ERASED) drop_loan(x->b, kept->loan_id);
+    const enum gz_err            e = kept->encrypted_history.n == 0 && !kept->has_refresh_failed
+                                         ? GZ_ERASED
+                                         : decrypt_history(x, kept);
+    if (e == GZ_ERASED) remove_cached_loan(x->b, kept->loan_id);
     else TRY(e);
-    x->b->place = kept->place;
+    x->b->history_log_position = kept->change_number;
     x->n++;
     return GZ_OK;
 }
@@ -398,14 +402,14 @@ static enum gz_err load_changed_histories(struct deadline_cache *b, int64_t toda
     do {
         DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(b->bank->gate);
         struct history_load_context            x = {b, today, 0};
-        TRY(cached_history_list_changed(b->db, b->place, BATCH_HISTORIES, load_changed_history,
-                                        &x));
+        TRY(cached_history_list_changed(b->db, b->history_log_position, BATCH_HISTORIES,
+                                        load_changed_history, &x));
         *has_more = x.n == BATCH_HISTORIES;
     } while (*has_more && clock_monotonic_ms() < until_ms);
     return GZ_OK;
 }
 
-static enum gz_err mark_stale(void *ctx, int64_t id)
+static enum gz_err mark_cached_loan_stale(void *ctx, int64_t id)
 {
     struct deadline_cache *b = ctx;
     const size_t           at = index_of_loan(b, id);
@@ -417,15 +421,16 @@ static enum gz_err mark_stale(void *ctx, int64_t id)
 
 /* Marks loans as stale if they may have been destroyed or moved to another branch, so that this
  * takes effect before their next screening. */
-static enum gz_err mark_changed_loans(struct deadline_cache *b)
+static enum gz_err mark_changed_loans_stale(struct deadline_cache *b)
 {
-    struct branch_record news[LOAN_BRANCH_BATCH];
-    TRY(loan_changes_after(b->db, &b->change, mark_stale, b));
+    struct branch_record branch_records[LOAN_BRANCH_BATCH];
+    TRY(loan_change_feed_visit_after(b->db, &b->loan_change_position, mark_cached_loan_stale, b));
     for (size_t n = LOAN_BRANCH_BATCH; n == LOAN_BRANCH_BATCH;) {
-        TRY(contract_records_after(b->db, b->branch_record, news, &n));
+        TRY(contract_and_correction_records_after(b->db, b->branch_record_position, branch_records,
+                                                  &n));
         for (size_t i = 0; i < n; i++) {
-            TRY(mark_stale(b, news[i].matter_id));
-            b->branch_record = news[i].id;
+            TRY(mark_cached_loan_stale(b, branch_records[i].matter_id));
+            b->branch_record_position = branch_records[i].id;
         }
     }
     return GZ_OK;
@@ -434,10 +439,10 @@ static enum gz_err mark_changed_loans(struct deadline_cache *b)
 /* Refreshes the loan's branch. Returns GZ_ERASED if the loan was destroyed. If its contract is
  * unreadable, the loan keeps its last known branch. A loan without a known branch is visible to
  * everyone. */
-static enum gz_err refresh_branch(const struct deadline_cache *b, struct cached_loan *h)
+static enum gz_err refresh_loan_branch(const struct deadline_cache *b, struct cached_loan *h)
 {
     struct matter m;
-    TRY(read_matter(b->db, h->id, &m));
+    TRY(read_loan_matter(b->db, h->id, &m));
     if (matter_is_erased(&m)) return GZ_ERASED;
     const enum gz_err e = loan_branch_of(b->bank, b->db, h->id, &h->lent_by);
     if (e != GZ_MISSING && e != GZ_CORRUPT) TRY(e);
@@ -451,22 +456,22 @@ static enum gz_err refresh_within_time_limit(struct deadline_cache *b, int64_t t
                                              int64_t until_ms, bool *has_more)
 {
     TRY(load_changed_histories(b, today, until_ms, has_more));
-    TRY(mark_changed_loans(b));
-    if (b->counted.changes == b->changes && b->counted.first_day == today &&
-        b->counted.days >= days)
+    TRY(mark_changed_loans_stale(b));
+    if (b->last_refresh.changes == b->changes && b->last_refresh.first_day == today &&
+        b->last_refresh.days >= days)
         return GZ_OK;
-    b->counted.days = 0;
+    b->last_refresh.days = 0;
     for (size_t i = b->n; i-- > 0;) {
         struct cached_loan *h = b->loans[i];
         if (!h->is_stale && is_day_cached(h, today) && is_day_cached(h, today + days - 1)) continue;
-        const enum gz_err e = h->is_stale ? refresh_branch(b, h) : GZ_OK;
-        if (e == GZ_ERASED) drop_loan(b, h->id);
+        const enum gz_err e = h->is_stale ? refresh_loan_branch(b, h) : GZ_OK;
+        if (e == GZ_ERASED) remove_cached_loan(b, h->id);
         else TRY(e == GZ_OK ? calculate_loan_for_days(h, today, days) : e);
         if (clock_monotonic_ms() < until_ms) continue;
         *has_more = true;
         return GZ_OK;
     }
-    b->counted = (struct last_complete_refresh){b->changes, today, days};
+    b->last_refresh = (struct last_complete_cache_refresh){b->changes, today, days};
     return GZ_OK;
 }
 
@@ -498,19 +503,20 @@ enum gz_err deadline_cache_each(struct deadline_cache *b, const struct permissio
     pthread_mutex_lock(held);
     TRY(refresh_within_time_limit(b, day, 1, INT64_MAX, &has_more));
     for (size_t i = 0; i < b->n; i++) {
-        const struct cached_loan        *h = b->loans[i];
-        const struct cached_day_results *d = &h->days[day % DAYS_HELD];
-        if (d->rows.n + d->ahead.n == 0 && !h->has_undated_task && !d->has_refund) continue;
-        if (who == NULL || loan_is_in_scope(who, &h->lent_by))
-            TRY(visit(ctx,
-                      &(struct listed_deadlines){h->id, h->history, d->rows, &h->lent_by, d->ahead,
-                                                 d->owed, (const void *)d->figures.p}));
+        const struct cached_loan              *h = b->loans[i];
+        const struct cached_deadlines_for_day *d = &h->days[day % DAYS_HELD];
+        if (d->todo_rows.n + d->calendar_rows.n == 0 && !h->has_undated_task && !d->has_refund)
+            continue;
+        if (who == NULL || loan_branch_is_in_user_scope(who, &h->lent_by))
+            TRY(visit(ctx, &(struct loan_deadlines_view){h->id, h->history, d->todo_rows,
+                                                         &h->lent_by, d->calendar_rows, d->owed,
+                                                         (const void *)d->figures.p}));
     }
     return GZ_OK;
 }
 
-const struct suit_figures *listed_loan_suit_figures(const struct listed_deadlines *loan,
-                                                    const char                    *suit)
+const struct suit_figures *find_suit_figures_in_loan(const struct loan_deadlines_view *loan,
+                                                     const char                       *suit)
 {
     static const struct suit_figures none;
     for (size_t i = 0; loan->figures != NULL && i < loan->history->suits.n; i++)
@@ -542,11 +548,11 @@ enum gz_err deadline_cache_each_suit(struct deadline_cache *b, const struct perm
         const struct cached_loan  *h = b->loans[i];
         const struct buf          *kept = &h->days[day % DAYS_HELD].figures;
         const struct suit_figures *all = (const void *)kept->p;
-        if (kept->n == 0 || !loan_is_in_scope(who, &h->lent_by)) continue;
+        if (kept->n == 0 || !loan_branch_is_in_user_scope(who, &h->lent_by)) continue;
         for (size_t k = 0; k < kept->n / sizeof *all; k++) {
-            struct suit_report_item m = {h->history, &h->history->suits.all[k], &h->lent_by,
-                                         .figures = &all[k]};
-            m.enforcement = json_string_value(
+            struct suit_figures_view m = {h->history, &h->history->suits.all[k], &h->lent_by,
+                                          .figures = &all[k]};
+            m.enforcement_row_json = json_string_value(
                 json_object_get(h->days[day % DAYS_HELD].enforcements, m.suit->reference));
             if (all[k].filed_on.year != 0) TRY(visit(ctx, &m));
         }
@@ -556,7 +562,8 @@ enum gz_err deadline_cache_each_suit(struct deadline_cache *b, const struct perm
 
 /* Finds a loan's branch, from the database if necessary: a settlement may be offered on a loan that
  * is not in the cache yet. GZ_MISSING: the loan was destroyed. */
-static enum gz_err find_branch(const struct deadline_cache *b, int64_t id, struct loan_branch *out)
+static enum gz_err find_loan_branch(const struct deadline_cache *b, int64_t id,
+                                    struct loan_branch *out)
 {
     const size_t at = index_of_loan(b, id);
     if (at == b->n || b->loans[at]->id != id || b->loans[at]->is_stale)
@@ -572,20 +579,21 @@ enum gz_err deadline_cache_each_settlement(struct deadline_cache           *b,
     DEFER(unlock_deadline_cache) pthread_mutex_t *held = &b->lock;
     const struct date                             today = date_in_beijing(clock_now());
     pthread_mutex_lock(held);
-    TRY(mark_changed_loans(b));
+    TRY(mark_changed_loans_stale(b));
     TRY(settlement_cache_refresh(&b->settlements, b->bank, b->db, today));
     POOL_EACH(one, b->settlements) {
         struct loan_branch lent_by;
         if (one->ended_day < since) continue;
-        const enum gz_err e = find_branch(b, one->s.loan_id, &lent_by);
+        const enum gz_err e = find_loan_branch(b, one->settlement.loan_id, &lent_by);
         if (e == GZ_MISSING || e == GZ_ERASED || e == GZ_CORRUPT) continue;
         TRY(e);
-        if (loan_is_in_scope(who, &lent_by)) TRY(visit(ctx, &one->s, &lent_by));
+        if (loan_branch_is_in_user_scope(who, &lent_by))
+            TRY(visit(ctx, &one->settlement, &lent_by));
     }
     return GZ_OK;
 }
 
-enum gz_err deadline_cache_debts(struct deadline_cache *b, struct date today, json_t **out)
+enum gz_err deadline_cache_debts_json(struct deadline_cache *b, struct date today, json_t **out)
 {
     DEFER(unlock_deadline_cache) pthread_mutex_t *held = &b->lock;
     DEFER(json_unref) json_t                     *all = json_object();
@@ -604,8 +612,8 @@ enum gz_err deadline_cache_debts(struct deadline_cache *b, struct date today, js
     return all == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-enum gz_err deadline_cache_stage_inputs(struct deadline_cache *b, struct date today,
-                                        uint64_t version, struct suit_stage_inputs *out)
+enum gz_err deadline_cache_copy_stage_facts(struct deadline_cache *b, struct date today,
+                                            uint64_t version, struct suit_stage_facts_snapshot *out)
 {
     DEFER(unlock_deadline_cache) pthread_mutex_t *held = &b->lock;
     const int64_t                                 day = date_to_days(today);
@@ -615,7 +623,7 @@ enum gz_err deadline_cache_stage_inputs(struct deadline_cache *b, struct date to
     if (!has_more && version == b->changes + 1) return GZ_OK;
     for (size_t i = 0; i < b->n; i++)
         if (is_day_cached(b->loans[i], day))
-            TRY(buf_add(&out->all, buf_bytes(&b->loans[i]->days[day % DAYS_HELD].suits)));
+            TRY(buf_add(&out->all, buf_bytes(&b->loans[i]->days[day % DAYS_HELD].stage_inputs)));
     out->version = has_more ? 0 : b->changes + 1;
     out->day = today;
     return GZ_OK;

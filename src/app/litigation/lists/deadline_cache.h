@@ -5,17 +5,17 @@
 #include <jansson.h>
 
 #include "app/bank.h"
-#include "app/litigation/lists/suit_figures.h"
+#include "app/litigation/lists/suit_report_figures.h"
 #include "app/litigation/history/loan_history.h"
 #include "base/date.h"
-#include "compliance/permission.h"
+#include "compliance/permission_table.h"
 #include "litigation/case/case_status.h"
-#include "store/litigation/suit.h"
+#include "store/litigation/suit_table.h"
 #include "store/people/loan_branch.h"
-#include "app/litigation/deadline/deadline_rows.h"
+#include "app/litigation/deadline/calculate_deadline_rows.h"
 
-/* Returns the placeholder row, red and due today, for a loan whose deadlines cannot be calculated.
- * No other row in the cache has the code LAST_DAY_CODES. */
+/* Returns the placeholder deadline for a loan whose deadlines cannot be calculated. It has the
+ * highest urgency, is due today, and is the only cached deadline with the code LAST_DAY_CODES. */
 struct deadline deadline_unknown_placeholder(struct date today);
 
 struct deadline_cache;
@@ -34,21 +34,21 @@ enum gz_err deadline_cache_refresh(struct deadline_cache *b, struct date today, 
 enum gz_err deadline_cache_version(struct deadline_cache *b, struct date today, uint64_t *out);
 
 /* One loan's deadlines, as passed to a visitor. The pointers are valid only during the callback. */
-struct listed_deadlines {
+struct loan_deadlines_view {
     int64_t                    loan_id;
     const struct loan_history *history; /* The loan's history, whose list of events may be empty. */
     /* The deadlines for the to-do list: those that are near enough to be urgent, and the court's
-     * own deadlines that are no longer running. */
-    struct deadline_rows       rows;
+     * own deadlines once they are no longer running. */
+    struct deadline_rows       todo_rows;
     const struct loan_branch  *lent_by;
-    struct deadline_rows       ahead;   /* further deadlines, shown only in the calendar */
-    struct optional_amount     owed;    /* today's debt on the whole loan (debt_json.h) */
-    const struct suit_figures *figures; /* one per suit in `history`; NULL: not calculated */
+    struct deadline_rows       calendar_rows; /* further deadlines, shown only in the calendar */
+    struct optional_amount     owed;          /* today's debt on the whole loan (debt_json.h) */
+    const struct suit_figures *figures;       /* one per suit in `history`; NULL: not calculated */
 };
 /* Returns the report figures of the suit with this reference, or all zeros if it has none. */
-const struct suit_figures *listed_loan_suit_figures(const struct listed_deadlines *loan,
-                                                    const char                    *suit);
-typedef enum gz_err (*listed_deadlines_visitor)(void *ctx, const struct listed_deadlines *loan);
+const struct suit_figures *find_suit_figures_in_loan(const struct loan_deadlines_view *loan,
+                                                     const char                       *suit);
+typedef enum gz_err (*listed_deadlines_visitor)(void *ctx, const struct loan_deadlines_view *loan);
 /* Visits each loan that has a deadline for the to-do list or the calendar, or a task without a
  * date. Only loans that `who` may access are visited (NULL: all loans). Thread-safe; the cache
  * stays locked while `visit` runs. */
@@ -57,22 +57,22 @@ enum gz_err deadline_cache_each(struct deadline_cache *b, const struct permissio
 
 /* One suit's report figures, as passed to a visitor. The pointers are valid only during the
  * callback. */
-struct suit_report_item {
-    const struct loan_history *history; /* The loan's history, without its events. */
-    const struct history_suit *suit;
-    const struct loan_branch  *lent_by;
-    const struct suit_figures *figures;
+struct suit_figures_view {
+    const struct loan_history    *history; /* The loan's history, without its events. */
+    const struct suit_in_history *suit;
+    const struct loan_branch     *lent_by;
+    const struct suit_figures    *figures;
     /* The suit's row in the list of cases in enforcement, as JSON text; NULL if the suit is at
      * another stage. */
-    const char                *enforcement;
+    const char                   *enforcement_row_json;
 };
-typedef enum gz_err (*suit_report_item_visitor)(void *ctx, const struct suit_report_item *s);
+typedef enum gz_err (*suit_report_item_visitor)(void *ctx, const struct suit_figures_view *s);
 /* Visits every suit that a court has received and that `who` may access. Thread-safe; the cache
  * stays locked while `visit` runs. */
 enum gz_err deadline_cache_each_suit(struct deadline_cache *b, const struct permission_request *who,
                                      struct date today, suit_report_item_visitor visit, void *ctx);
 
-typedef enum gz_err (*listed_settlement_visitor)(void *ctx, const struct loan_settlement *s,
+typedef enum gz_err (*listed_settlement_visitor)(void *ctx, const struct repayment_settlement *s,
                                                  const struct loan_branch *lent_by);
 /* Visits the settlements that `who` may access and that had not ended before the day `since`. The
  * cache omits settlements that ended more than SETTLEMENT_LISTED_DAYS ago. Thread-safe; the cache
@@ -89,24 +89,25 @@ struct optional_amount deadline_cache_loan_debt(struct deadline_cache *b, struct
 /* Returns today's debt on each loan as {loan id: {"": text, suit reference: text}}. Each text is
  * the JSON of debt_brief_json, and the key "" means the whole loan. Just after start-up some loans
  * may be missing, so that lists need not wait for them. *out is a new reference. Thread-safe. */
-enum gz_err deadline_cache_debts(struct deadline_cache *b, struct date today, json_t **out);
+enum gz_err deadline_cache_debts_json(struct deadline_cache *b, struct date today, json_t **out);
 
 /* The facts that determine a filed suit's stage, copied from its loan's history. */
-struct suit_stage_input {
-    int64_t                loan_id;
-    char                   reference[SUIT_REFERENCE_MAX + 1];
+struct suit_stage_facts_entry {
+    int64_t                          loan_id;
+    char                             reference[SUIT_REFERENCE_MAX + 1];
     /* What the loan's history says about the suit's progress and debt. */
-    struct case_bank_facts facts;
+    struct case_status_known_to_bank facts;
 };
-struct suit_stage_inputs {
+struct suit_stage_facts_snapshot {
     /* The cache's version when it was copied. 0: the copy is incomplete and never counts as
      * current. */
     uint64_t    version;
     struct date day;
-    struct buf  all; /* array of struct suit_stage_input, sorted by loan */
+    struct buf  all; /* array of struct suit_stage_facts_entry, sorted by loan */
 };
 /* Copies the facts that determine each suit's stage. Pass the version of the caller's copy for
  * today, or 0; if that copy is current, *out stays empty. The caller frees out->all. Just after
  * start-up some loans may be missing. Thread-safe. */
-enum gz_err deadline_cache_stage_inputs(struct deadline_cache *b, struct date today,
-                                        uint64_t version, struct suit_stage_inputs *out);
+enum gz_err deadline_cache_copy_stage_facts(struct deadline_cache *b, struct date today,
+                                            uint64_t                          version,
+                                            struct suit_stage_facts_snapshot *out);

@@ -7,7 +7,7 @@
 #include "base/time.h"
 #include "base/wiped_buf.h"
 
-/* --- one hearing ------------------------------------------------------------------------------ */
+/* --- reading one hearing ---------------------------------------------------------------------- */
 
 void hearing_fini(struct hearing *h)
 {
@@ -16,7 +16,7 @@ void hearing_fini(struct hearing *h)
 }
 
 /* Replaces the borrowed texts by copies, because a list outlives the histories that it reads. */
-static enum gz_err copy_texts(struct hearing *h)
+static enum gz_err copy_hearing_texts(struct hearing *h)
 {
     const char **const texts[] = {&h->loan,  &h->suit, &h->borrower, &h->hour,
                                   &h->court, &h->room, &h->judge,    &h->case_number};
@@ -32,14 +32,14 @@ static enum gz_err copy_texts(struct hearing *h)
 enum gz_err hearing_read(struct db *db, int64_t loan_id, const struct loan_history *history,
                          const struct deadline *row, struct hearing *out)
 {
-    const char                *reference = row->suit;
-    const struct history_suit *suit = loan_history_suit(history, reference);
+    const char                   *reference = row->suit;
+    const struct suit_in_history *suit = loan_history_suit_by_reference(history, reference);
 
     DEFER(hearing_fini)
     struct hearing h = {.loan_id = loan_id,
-                        .at.on = row->last,
-                        .is_reached = true,
-                        .is_entered = suit->is_entered,
+                        .slot.on = row->last,
+                        .is_in_viewer_scope = true,
+                        .is_manually_entered = suit->is_entered,
                         .loan = history->id,
                         .suit = reference,
                         .borrower = history->borrower,
@@ -48,17 +48,18 @@ enum gz_err hearing_read(struct db *db, int64_t loan_id, const struct loan_histo
                         .room = suit->course.room,
                         .judge = suit->course.judge,
                         .case_number = suit->case_number};
-    TRY(hearing_goer_get(db, loan_id, reference, &h.goer));
-    TRY(copy_texts(&h));
-    if (time_minute_decode(bytes_str(h.hour), &h.at.minute) != GZ_OK) h.at.minute = HEARING_NO_HOUR;
-    h.at.court = bytes_str(h.court);
-    h.at.room = bytes_str(h.room);
+    TRY(hearing_goer_get(db, loan_id, reference, &h.attendee));
+    TRY(copy_hearing_texts(&h));
+    if (time_minute_decode(bytes_str(h.hour), &h.slot.start_minute) != GZ_OK)
+        h.slot.start_minute = HEARING_NO_HOUR;
+    h.slot.court = bytes_str(h.court);
+    h.slot.room = bytes_str(h.room);
     *out = h;
     h.texts = (struct buf){0};
     return GZ_OK;
 }
 
-/* --- the list --------------------------------------------------------------------------------- */
+/* --- building the list of hearings ------------------------------------------------------------ */
 
 void hearing_list_fini(struct hearing_list *l)
 {
@@ -67,32 +68,34 @@ void hearing_list_fini(struct hearing_list *l)
     buf_fini(&l->hearings);
 }
 
-static enum gz_err add_hearing_rows(struct hearing_list *l, const struct listed_deadlines *loan,
+static enum gz_err add_hearing_rows(struct hearing_list *l, const struct loan_deadlines_view *loan,
                                     const struct deadline_rows *rows)
 {
     POOL_EACH(row, *rows) {
         if (row->code != LAST_DAY_HEARING) continue;
         DEFER(hearing_fini) struct hearing h = {0};
         TRY(hearing_read(l->db, loan->loan_id, loan->history, row, &h));
-        h.is_reached = l->who == NULL || loan_is_in_scope(l->who, loan->lent_by);
+        h.is_in_viewer_scope =
+            l->who == NULL || loan_branch_is_in_user_scope(l->who, loan->lent_by);
         TRY(buf_add(&l->hearings, (struct bytes){(const uint8_t *)&h, sizeof h}));
         h.texts = (struct buf){0};
     }
     return GZ_OK;
 }
 
-enum gz_err hearing_list_add_loan(void *list, const struct listed_deadlines *loan)
+enum gz_err hearing_list_add_loan(void *list, const struct loan_deadlines_view *loan)
 {
-    TRY(add_hearing_rows(list, loan, &loan->rows));
-    return add_hearing_rows(list, loan, &loan->ahead);
+    TRY(add_hearing_rows(list, loan, &loan->todo_rows));
+    return add_hearing_rows(list, loan, &loan->calendar_rows);
 }
 
 static int compare_hearings(const void *x, const void *y)
 {
     const struct hearing *a = x, *b = y;
-    const int64_t         days = date_to_days(a->at.on) - date_to_days(b->at.on);
+    const int64_t         days = date_to_days(a->slot.on) - date_to_days(b->slot.on);
     if (days != 0) return days < 0 ? -1 : 1;
-    if (a->at.minute != b->at.minute) return a->at.minute - b->at.minute;
+    if (a->slot.start_minute != b->slot.start_minute)
+        return a->slot.start_minute - b->slot.start_minute;
     return (a->loan_id > b->loan_id) - (a->loan_id < b->loan_id);
 }
 
@@ -102,27 +105,27 @@ void hearing_list_sort(struct hearing_list *l)
     if (n > 0) qsort(l->hearings.p, n, sizeof(struct hearing), compare_hearings);
 }
 
-enum gz_err hearing_list_read(struct hearing_list *l, struct deadline_cache *days,
+enum gz_err hearing_list_read(struct hearing_list *l, struct deadline_cache *deadlines,
                               struct date today)
 {
-    TRY(deadline_cache_each(days, NULL, today, hearing_list_add_loan, l));
+    TRY(deadline_cache_each(deadlines, NULL, today, hearing_list_add_loan, l));
     hearing_list_sort(l);
     return GZ_OK;
 }
 
 /* Returns the number of hearings on that date, and points *first at the first of them. */
-static size_t hearings_of_day(const struct hearing_list *l, struct date on,
-                              const struct hearing **first)
+static size_t find_hearings_on_day(const struct hearing_list *l, struct date on,
+                                   const struct hearing **first)
 {
     const struct hearing *all;
     const size_t          n = hearing_list_items(l, &all);
     size_t                at = 0, count = 0;
     for (size_t end = n; at < end;) {
         const size_t middle = at + (end - at) / 2;
-        if (date_to_days(all[middle].at.on) < date_to_days(on)) at = middle + 1;
+        if (date_to_days(all[middle].slot.on) < date_to_days(on)) at = middle + 1;
         else end = middle;
     }
-    while (at + count < n && memcmp(&all[at + count].at.on, &on, sizeof on) == 0) count++;
+    while (at + count < n && memcmp(&all[at + count].slot.on, &on, sizeof on) == 0) count++;
     *first = count == 0 ? NULL : &all[at];
     return count;
 }
@@ -136,12 +139,12 @@ const struct hearing *hearing_list_find(const struct hearing_list *l, int64_t lo
                                         const char *suit, struct date on)
 {
     const struct hearing *day;
-    for (size_t i = hearings_of_day(l, on, &day); i-- > 0;)
+    for (size_t i = find_hearings_on_day(l, on, &day); i-- > 0;)
         if (is_hearing_of_suit(&day[i], loan_id, suit)) return &day[i];
     return NULL;
 }
 
-/* --- clashes ---------------------------------------------------------------------------------- */
+/* --- clashes between one attendee's hearings -------------------------------------------------- */
 
 /* Compares attendees by account if both have one, and otherwise by name: an agent is often a staff
  * member too, but may be known only by name. */
@@ -152,16 +155,16 @@ static bool is_same_attendee(const struct hearing_goer *a, const struct hearing_
 }
 
 const struct hearing *hearing_list_find_clash(const struct hearing_list *l, const struct hearing *h,
-                                              const struct hearing_goer *goer)
+                                              const struct hearing_goer *attendee)
 {
-    const struct hearing *day, *found = NULL;
-    const size_t          n = hearings_of_day(l, h->at.on, &day);
-    enum hearing_clash    worst = CLASH_NONE;
+    const struct hearing      *day, *found = NULL;
+    const size_t               n = find_hearings_on_day(l, h->slot.on, &day);
+    enum hearing_conflict_kind worst = CLASH_NONE;
     for (size_t i = 0; i < n; i++) {
-        if (!is_same_attendee(goer, &day[i].goer) ||
+        if (!is_same_attendee(attendee, &day[i].attendee) ||
             is_hearing_of_suit(&day[i], h->loan_id, h->suit))
             continue;
-        const enum hearing_clash clash = hearing_clash_of(&h->at, &day[i].at);
+        const enum hearing_conflict_kind clash = hearing_find_conflict(&h->slot, &day[i].slot);
         if (clash <= worst) continue;
         worst = clash;
         found = &day[i];
@@ -174,11 +177,11 @@ enum gz_err hearing_describe_clash(const struct hearing *h, const struct hearing
 {
     static const char *const ends[] = {[CLASH_NONE] = "",
                                        [CLASH_UNSURE] = "，开庭时间不明，请询问法院",
-                                       [CLASH_TOO_FAR] = "，无法及时到庭",
+                                       [CLASH_NO_TIME_TO_TRAVEL] = "，无法及时到庭",
                                        [CLASH_SAME_TIME] = "，时间冲突"};
 
     TRY(buf_add_str(out, "同日"));
     if (other->hour[0] != 0) TRY(buf_add_all(out, " ", other->hour, " "));
     if (other->court[0] != 0) TRY(buf_add_all(out, "在", other->court, other->room));
-    return buf_add_all(out, "另有开庭", ends[hearing_clash_of(&h->at, &other->at)]);
+    return buf_add_all(out, "另有开庭", ends[hearing_find_conflict(&h->slot, &other->slot)]);
 }

@@ -4,17 +4,17 @@
 #pragma once
 #include "app/litigation/lists/deadline_cache.h"
 #include "app/litigation/history/loan_history.h"
-#include "litigation/hearing_clash.h"
+#include "litigation/hearing_conflict.h"
 #include "store/litigation/hearing_goer.h"
 
 struct hearing {
     int64_t             loan_id;
     /* The hearing's time and place. The strings are borrowed from this struct's buffer `texts`. */
-    struct hearing_slot at;
-    struct hearing_goer goer;
-    bool                is_reached;
-    /* The suit is known only from manual entries, and has no page. */
-    bool                is_entered;
+    struct hearing_slot slot;
+    struct hearing_goer attendee;
+    bool                is_in_viewer_scope;
+    /* The suit is known only from manual entries, and so has no page in the web UI. */
+    bool                is_manually_entered;
 
     /* These three texts are NULL in a zeroed struct, which means "no hearing". */
     const char *loan, *suit, *borrower;
@@ -29,17 +29,18 @@ enum gz_err hearing_read(struct db *db, int64_t loan_id, const struct loan_histo
 
 struct hearing_list {
     struct db                       *db;
-    /* The viewer's access rights, which decide each hearing's `is_reached`; NULL: access to all. */
+    /* The viewer's access rights, which decide each hearing's `is_in_viewer_scope`; NULL: access to
+     * all. */
     const struct permission_request *who;
     struct buf                       hearings;
 };
 void        hearing_list_fini(struct hearing_list *l); /* Frees the list. Use with DEFER. */
 /* Builds the list, sorted by date and time. The caller sets l->db and l->who, and zeroes the
  * rest. */
-enum gz_err hearing_list_read(struct hearing_list *l, struct deadline_cache *days,
+enum gz_err hearing_list_read(struct hearing_list *l, struct deadline_cache *deadlines,
                               struct date today);
 /* Adds one loan's hearings to the list. Call hearing_list_sort after the last loan. */
-enum gz_err hearing_list_add_loan(void *list, const struct listed_deadlines *loan);
+enum gz_err hearing_list_add_loan(void *list, const struct loan_deadlines_view *loan);
 void        hearing_list_sort(struct hearing_list *l);
 
 static inline size_t hearing_list_items(const struct hearing_list *l, const struct hearing **out)
@@ -52,8 +53,8 @@ const struct hearing *hearing_list_find(const struct hearing_list *l, int64_t lo
                                         const char *suit, struct date on);
 /* Returns the attendee's other hearing that clashes worst with h, or NULL if none clashes. */
 const struct hearing *hearing_list_find_clash(const struct hearing_list *l, const struct hearing *h,
-                                              const struct hearing_goer *goer);
-/* Appends a description of the clash, such as "同日 10:30
- * 在白鹭县人民法院另有开庭，无法及时到庭". */
+                                              const struct hearing_goer *attendee);
+/* Appends a Chinese sentence that gives the time and court of the `other` hearing, which clashes
+ * with h. */
 enum gz_err           hearing_describe_clash(const struct hearing *h, const struct hearing *other,
                                              struct buf *out);

@@ -10,103 +10,106 @@
 #include "base/wiped_buf.h"
 #include "store/litigation/todo_assignment.h"
 #include "store/litigation/hearing_goer.h"
-#include "store/litigation/loan_change.h"
+#include "store/litigation/loan_change_feed.h"
 #include "store/litigation/suit_handover.h"
 
-/* --- successors ------------------------------------------------------------------------------- */
+/* --- finding who can take over suits ---------------------------------------------------------- */
 
-static enum gz_err add_successor(void *accounts, const struct account *a)
+static enum gz_err collect_new_officer_candidate(void *accounts, const struct account *a)
 {
-    if (a->is_disabled || !account_may(a, ACT_SUIT_DRAFT)) return GZ_OK;
+    if (a->is_disabled || !account_role_allows(a, ACT_SUIT_DRAFT)) return GZ_OK;
     return buf_add(accounts, (struct bytes){(const uint8_t *)a, sizeof *a});
 }
 
-static int by_person(const void *a, const void *b)
+static int compare_accounts_by_person(const void *a, const void *b)
 {
     return strcmp(((const struct account *)a)->person, ((const struct account *)b)->person);
 }
 
-enum gz_err successor_candidates_read(struct db *db, struct bytes house,
-                                      struct successor_candidates *out)
+enum gz_err new_officer_candidates_read(struct db *db, struct bytes bank_name,
+                                        struct new_officer_candidates *out)
 {
-    out->house = house;
-    TRY(account_list(db, add_successor, &out->accounts));
+    out->bank_name = bank_name;
+    TRY(account_list_staff(db, collect_new_officer_candidate, &out->accounts));
     if (out->accounts.n > 0)
         qsort(out->accounts.p, out->accounts.n / sizeof(struct account), sizeof(struct account),
-              by_person);
+              compare_accounts_by_person);
     return GZ_OK;
 }
 
-void successor_candidates_fini(struct successor_candidates *s)
+void new_officer_candidates_fini(struct new_officer_candidates *s)
 {
     wiped_buf_fini(&s->accounts);
 }
 
-struct successor_label {
+struct new_officer_label {
     char text[ACCOUNT_PERSON_MAX + ACCOUNT_BRANCH_MAX + ACCOUNT_NAME_MAX + sizeof "（，）"];
 };
 
 /* Returns the label under which the form offers a person as the new officer. People with the same
  * name, who are adjacent in the sorted list, also get their login name. */
-static struct successor_label label_successor(const struct successor_candidates *s, size_t at)
+static struct new_officer_label make_new_officer_label(const struct new_officer_candidates *s,
+                                                       size_t                               index)
 {
-    const struct account *all = (const void *)s->accounts.p, *a = &all[at];
-    const bool            has_namesake = (at > 0 && by_person(a, a - 1) == 0) ||
-                              (at + 1 < s->accounts.n / sizeof *all && by_person(a, a + 1) == 0);
-    struct successor_label          label;
-    const struct permission_request permit = account_permission_query(a, ACT_SUIT_DRAFT);
-    const struct bytes              unit = permit_list_filter_unit(&permit);
+    const struct account *all = (const void *)s->accounts.p, *a = &all[index];
+    const bool            has_namesake =
+        (index > 0 && compare_accounts_by_person(a, a - 1) == 0) ||
+        (index + 1 < s->accounts.n / sizeof *all && compare_accounts_by_person(a, a + 1) == 0);
+    struct new_officer_label        label;
+    const struct permission_request permit = account_build_permission_request(a, ACT_SUIT_DRAFT);
+    const struct bytes              unit = permission_requester_unit(&permit);
     (void)snprintf(label.text, sizeof label.text, "%s（%.*s%s%s）", a->person, (int)unit.n,
                    (const char *)unit.p, has_namesake ? "，" : "", has_namesake ? a->name : "");
     return label;
 }
 
 static bool can_take_over_suits(const struct account *a, struct assigned_suits suits,
-                                struct bytes house)
+                                struct bytes bank_name)
 {
     bool gets_any = false;
     for (size_t i = 0; i < suits.n; i++) {
-        if (!account_may_handle_suit(&suits.all[i], a, house)) return false;
+        if (!account_may_handle_suit(&suits.all[i], a, bank_name)) return false;
         gets_any |= suits.all[i].officer != a->id;
     }
     return gets_any;
 }
 
-json_t *eligible_successor_labels(const struct successor_candidates *s, struct assigned_suits suits)
+json_t *eligible_new_officer_labels(const struct new_officer_candidates *s,
+                                    struct assigned_suits                suits)
 {
     const struct account *all = (const void *)s->accounts.p;
     json_t               *options = json_array();
     for (size_t i = 0; i < s->accounts.n / sizeof *all; i++)
-        if (can_take_over_suits(&all[i], suits, s->house))
-            json_array_append_new(options, json_string(label_successor(s, i).text));
+        if (can_take_over_suits(&all[i], suits, s->bank_name))
+            json_array_append_new(options, json_string(make_new_officer_label(s, i).text));
     return options;
 }
 
-const struct account *successor_candidates_find(const struct successor_candidates *s,
-                                                const char                        *label)
+const struct account *new_officer_candidates_find_by_label(const struct new_officer_candidates *s,
+                                                           const char *label)
 {
     const struct account *all = (const void *)s->accounts.p;
     for (size_t i = 0; i < s->accounts.n / sizeof *all; i++)
-        if (strcmp(label_successor(s, i).text, label) == 0) return &all[i];
+        if (strcmp(make_new_officer_label(s, i).text, label) == 0) return &all[i];
     return NULL;
 }
 
-/* --- the hand-over ---------------------------------------------------------------------------- */
+/* --- handing suits over ----------------------------------------------------------------------- */
 
 static enum gz_err reassign_suit(const struct suit_reassignment *h, const struct assigned_suit *s,
                                  uint64_t *hearings)
 {
     const struct suit_handover row = {.suit_id = s->id,
-                                      .from = s->officer,
-                                      .to = h->to->id,
-                                      .by = h->by->id,
+                                      .from_account = s->officer,
+                                      .to_account = h->to->id,
+                                      .by_account = h->by->id,
                                       .at_ms = time_to_ms(h->now),
                                       .reason = h->reason};
-    audit_note_suit(bytes_str(s->reference));
+    audit_note_set_next_suit(bytes_str(s->reference));
     audit_note_loan(s->matter_id);
     TRY(suit_handover_add(h->db, &row));
     TRY(loan_mark_changed(h->db, s->matter_id));
-    TRY(todo_assignments_release(h->db, s->loan_id, s->officer));
+    TRY(todo_assignments_revert_to_suit_officer(h->db, s->loan_id, s->officer));
     const enum gz_err e = hearing_attendee_replace(h->db, s->loan_id, s->reference, s->officer,
                                                    h->to->id, date_in_beijing(h->now));
     *hearings += e == GZ_OK;
@@ -114,7 +117,7 @@ static enum gz_err reassign_suit(const struct suit_reassignment *h, const struct
 }
 
 enum gz_err suits_reassign(const struct suit_reassignment *h, struct assigned_suits suits,
-                           struct buf *says, struct buf *why)
+                           struct buf *result_text, struct buf *why)
 {
     uint64_t handed = 0, hearings = 0;
     for (size_t i = 0; i < suits.n; i++) {
@@ -128,8 +131,9 @@ enum gz_err suits_reassign(const struct suit_reassignment *h, struct assigned_su
         TRY(reassign_suit(h, s, &hearings));
         handed++;
     }
-    TRY(buf_addf(says, "%llu 件案件已移交给%s。", (unsigned long long)handed, h->to->person));
+    TRY(buf_addf(result_text, "%llu 件案件已移交给%s。", (unsigned long long)handed,
+                 h->to->person));
     if (hearings == 0) return GZ_OK;
-    return buf_addf(says, "其中 %llu 场庭审改由其出庭，请核对开庭安排和授权委托书。",
+    return buf_addf(result_text, "其中 %llu 场庭审改由其出庭，请核对开庭安排和授权委托书。",
                     (unsigned long long)hearings);
 }

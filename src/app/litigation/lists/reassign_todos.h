@@ -9,11 +9,12 @@
 /* A callback for each account that could take over at least one of the to-do items; n is the number
  * of items that the account could take over. */
 typedef enum gz_err (*assignee_visitor)(void *ctx, const struct account *a, size_t n);
-enum gz_err todos_list_assignees(const struct todo_list *l, assignee_visitor visit, void *ctx);
+enum gz_err todos_each_eligible_assignee(const struct todo_list *l, assignee_visitor visit,
+                                         void *ctx);
 /* Assigns the items to `to`, or unassigns them if it is NULL. Items for which `to` lacks permission
- * or access stay unchanged. *handed is the number of items that `to` now has. Each handover is
- * audited. */
+ * or access stay unchanged. *reassigned_n is the number of items that `to` now has. Each handover
+ * is audited. */
 enum gz_err todos_reassign(const struct todo_list *l, const struct account *to, struct time now,
-                           size_t *handed);
+                           size_t *reassigned_n);
 /* Marks the deadlines as seen, if they are assigned to the viewer or unassigned. */
 enum gz_err todos_mark_seen(const struct todo_list *l);

@@ -3,13 +3,13 @@
 #include <stdlib.h>
 
 #include "host/host.h"
-#include "store/operation/change_count.h"
+#include "store/operation/table_change_counter.h"
 
 void settlement_cache_fini(struct settlement_cache *c)
 {
     for (size_t i = 0; i < c->n; i++) {
-        buf_fini(&c->all[i].sealed);
-        loan_settlement_fini(&c->all[i].s);
+        buf_fini(&c->all[i].encrypted_row);
+        repayment_settlement_fini(&c->all[i].settlement);
     }
     free(c->all);
     *c = (struct settlement_cache){0};
@@ -24,14 +24,15 @@ static enum gz_err add_encrypted_row(void *cache, const struct settlement_row *r
         if (all == NULL) return GZ_MEMORY;
         c->all = all;
     }
-    c->all[c->n] = (struct cached_settlement){row->ended_day, .s.loan_id = row->loan_id};
-    return buf_add(&c->all[c->n++].sealed, row->sealed);
+    c->all[c->n] = (struct cached_settlement){row->ended_day, .settlement.loan_id = row->loan_id};
+    return buf_add(&c->all[c->n++].encrypted_row, row->encrypted_settlement);
 }
 
 static int compare_by_loan_id(const void *a, const void *b)
 {
     const struct cached_settlement *x = a, *y = b;
-    return (x->s.loan_id > y->s.loan_id) - (x->s.loan_id < y->s.loan_id);
+    return (x->settlement.loan_id > y->settlement.loan_id) -
+           (x->settlement.loan_id < y->settlement.loan_id);
 }
 
 /* Decrypts an entry, or moves the decrypted settlement from the old cache if its row is
@@ -40,21 +41,23 @@ static enum gz_err decrypt_or_reuse_settlement(struct settlement_cache *old,
                                                const struct bank *bank, struct db *db,
                                                struct cached_settlement *entry)
 {
-    const int64_t             id = entry->s.loan_id;
+    const int64_t             id = entry->settlement.loan_id;
     struct cached_settlement *same =
         old->n == 0 ? NULL : bsearch(entry, old->all, old->n, sizeof *entry, compare_by_loan_id);
-    if (same != NULL && bytes_eq(buf_bytes(&same->sealed), buf_bytes(&entry->sealed))) {
-        entry->s = same->s;
-        same->s = (struct loan_settlement){.loan_id = id};
+    if (same != NULL &&
+        bytes_eq(buf_bytes(&same->encrypted_row), buf_bytes(&entry->encrypted_row))) {
+        entry->settlement = same->settlement;
+        same->settlement = (struct repayment_settlement){.loan_id = id};
         return GZ_OK;
     }
-    const enum gz_err e = loan_settlement_decrypt(bank, db, buf_bytes(&entry->sealed), &entry->s);
+    const enum gz_err e = repayment_settlement_decrypt(bank, db, buf_bytes(&entry->encrypted_row),
+                                                       &entry->settlement);
     if (e == GZ_CORRUPT)
         log_line(LOG_WARNING, "settlements", "a settlement does not open matter=%lld",
                  (long long)id);
     if (e != GZ_MISSING && e != GZ_ERASED && e != GZ_CORRUPT) return e;
     entry->ended_day = 0;
-    entry->sealed.n = 0;
+    entry->encrypted_row.n = 0;
     return GZ_OK;
 }
 
@@ -63,12 +66,12 @@ enum gz_err settlement_cache_refresh(struct settlement_cache *c, const struct ba
 {
     DEFER(settlement_cache_fini) struct settlement_cache old = {0}, now = {0};
     now.day = date_to_days(today);
-    TRY(change_count_get(db, CHANGES_OF_DUTIES, &now.changes));
+    TRY(table_change_count_get(db, CHANGES_OF_TODOS, &now.changes));
     if (now.day == c->day && now.changes == c->changes) return GZ_OK;
     old = *c;
     *c = (struct settlement_cache){0};
-    TRY(settlement_rows_active_since(db, now.day - SETTLEMENT_LISTED_DAYS, add_encrypted_row,
-                                     &now));
+    TRY(settlement_rows_visit_active_since(db, now.day - SETTLEMENT_LISTED_DAYS, add_encrypted_row,
+                                           &now));
     if (now.n > 0) qsort(now.all, now.n, sizeof *now.all, compare_by_loan_id);
     for (size_t i = 0; i < now.n; i++)
         TRY(decrypt_or_reuse_settlement(&old, bank, db, &now.all[i]));

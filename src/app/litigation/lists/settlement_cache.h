@@ -1,19 +1,20 @@
 /* An in-memory cache of the decrypted settlements that lists show. Not thread-safe. */
 #pragma once
-#include "app/litigation/history/loan_settlement.h"
+#include "app/litigation/history/repayment_settlement_store.h"
 
 enum { SETTLEMENT_LISTED_DAYS = 30 }; /* how long an ended settlement stays listed */
 
 struct cached_settlement {
-    int64_t                ended_day;
-    struct buf             sealed; /* the encrypted row, kept to detect changes */
-    struct loan_settlement s;
+    int64_t                     ended_day;
+    struct buf                  encrypted_row; /* the encrypted row, kept to detect changes */
+    struct repayment_settlement settlement;
 };
 /* The cached settlements. A zeroed struct is an empty cache. */
 struct settlement_cache {
     struct cached_settlement *all; /* sorted by loan */
     size_t                    n;
-    /* The date and the change counter at the last refresh. day 0: never refreshed. */
+    /* The day of the last refresh (0: never refreshed), and the change counter's value at that
+     * time. */
     int64_t                   day;
     uint64_t                  changes;
 };

@@ -2,7 +2,7 @@
 
 #include <stdio.h>
 
-#include "app/litigation/settlement/settlement_plan.h"
+#include "app/litigation/settlement/settlement_repayment_plan.h"
 #include "base/beijing.h"
 
 enum { PLAN_WEEK_DAYS = 7, PLAN_NOTICE_DAYS = 30 };
@@ -11,119 +11,125 @@ enum { PLAN_WEEK_DAYS = 7, PLAN_NOTICE_DAYS = 30 };
     {                                                                                              \
         "settlement_" key, state, act, PLACE_WORKLIST, "/settlements", kind                        \
     }
-static const struct todo_step offer_step =
+static const struct todo_next_step offer_step =
     SETTLEMENT_STEP("offer", "还款方案待本行审批。", "查看方案", "和解审批");
-static const struct todo_step request_step =
+static const struct todo_next_step request_step =
     SETTLEMENT_STEP("request", "已达成和解，尚未按现行方案申请调解书。和解协议不能申请强制执行。",
                     "查看和解", "申请调解书");
-static const struct todo_step instalment_step =
+static const struct todo_next_step instalment_step =
     SETTLEMENT_STEP("instalment", "提醒借款人按期还款，并核对到账。", "查看和解", "和解分期还款");
-static const struct todo_step broken_step = SETTLEMENT_STEP(
+static const struct todo_next_step broken_step = SETTLEMENT_STEP(
     "broken",
     "借款人未按和解方案还款，可以起诉或继续诉讼。已申请调解书而不再同意的，请立即告知法院。",
     "查看和解", "和解违约");
-static const struct todo_step fulfilled_step =
+static const struct todo_next_step fulfilled_step =
     SETTLEMENT_STEP("kept", "和解方案已履行完毕：请在核心系统减免所列余额，案件未结的申请撤诉。",
                     "查看和解", "办理减免");
-static const struct todo_step unbroken_step = SETTLEMENT_STEP(
+static const struct todo_next_step unbroken_step = SETTLEMENT_STEP(
     "unbroken", "还款记录迟到，借款人并未违约，但已发出通知或向法院提交材料：请撤回或更正。",
     "查看和解", "撤回误发材料");
-static const struct todo_step unfulfilled_step = SETTLEMENT_STEP(
+static const struct todo_next_step unfulfilled_step = SETTLEMENT_STEP(
     "unkept", "还款被冲正，方案并未履行完毕：请冲正已入账的减免，撤回已向法院提交的申请。",
     "查看和解", "撤回减免或申请");
-static const struct todo_step refused_step =
+static const struct todo_next_step refused_step =
     SETTLEMENT_STEP("refused", "还款方案被拒绝或已过答复期限。", "查看和解", "和解未达成");
 
 struct settlement_todo_context {
-    struct todo_list             *list;
-    const struct loan_settlement *s;
-    const struct loan_branch     *lent_by;
+    struct todo_list                  *list;
+    const struct repayment_settlement *s;
+    const struct loan_branch          *lent_by;
 };
 
-/* Adds a settlement's to-do item. `loss` is the text that says what happens if the item's due date
- * is missed, or NULL for an item without a due date. */
-static enum gz_err add_settlement_todo(const struct settlement_todo_context *x, struct todo d,
-                                       const char *loss)
+/* Adds a settlement's to-do item. `consequence` is the text that says what happens if the item's
+ * due date is missed, or NULL for an item without a due date. */
+static enum gz_err add_settlement_todo(const struct settlement_todo_context *x, struct todo_item d,
+                                       const char *consequence)
 {
     struct todo_list *l = x->list;
     d.loan_id = x->s->loan_id;
     d.task = DAY_TASK_KINDS;
-    d.is_waiting = d.on.year == 0;
+    d.is_pending_task = d.due_on.year == 0;
     d.group = TODOS_OPEN;
-    (void)snprintf(d.code, sizeof d.code, "%s", d.way->key);
-    if (!d.is_waiting) {
-        const int64_t left = date_to_days(d.on) - date_to_days(l->today);
+    (void)snprintf(d.code, sizeof d.code, "%s", d.next_step->key);
+    if (!d.is_pending_task) {
+        const int64_t left = date_to_days(d.due_on) - date_to_days(l->today);
         if (left > PLAN_NOTICE_DAYS) return GZ_OK;
         d.group = left <= 0 ? TODOS_DUE : left <= PLAN_WEEK_DAYS ? TODOS_WEEK : TODOS_MONTH;
         d.urgency = TODO_YELLOW;
     }
-    if (!d.is_shared) {
-        /* While the loan has no suit, the repayment plan's items are assigned to whoever proposed
-         * it. */
+    if (!d.is_for_whole_role) {
+        /* The to-do items of a repayment plan go to the suit's officer. If the loan has no suit,
+         * they go to the person who proposed the plan. */
         const int64_t               officer = todo_list_suit_officer(l, d.loan_id, "");
         const struct assignee_query claim = {d.loan_id, d.code, x->lent_by,
                                              officer != 0 ? officer : x->s->officer};
-        TRY(todo_assignee_cache_find(&l->roster, &claim, &d.owner));
-        d.is_mine = d.owner == 0 || todo_list_is_viewer(l, d.owner);
+        TRY(todo_assignee_cache_find(&l->assignees, &claim, &d.assignee));
+        d.is_mine = d.assignee == 0 || todo_list_is_viewer_account(l, d.assignee);
     }
-    TRY(todo_list_store_text(l, d.way->kind, &d.text.kind));
-    TRY(todo_list_store_text(l, x->s->borrower, &d.text.who));
+    TRY(todo_list_store_text(l, d.next_step->title, &d.text.kind));
+    TRY(todo_list_store_text(l, x->s->borrower, &d.text.party));
     TRY(todo_list_store_text(l, x->s->contract_no, &d.text.contract_no));
     TRY(todo_list_store_text(l, x->s->handle, &d.text.loan));
-    TRY(todo_list_store_text(l, loss, &d.text.loss));
+    TRY(todo_list_store_text(l, consequence, &d.text.consequence));
     return todo_list_add(l, &d);
 }
 
-/* Adds the to-do item for approving a repayment offer. A user with the role of chief may approve
- * any offer, but the item counts as the chief's own only if an ordinary reviewer may not approve
- * the offer. */
-static enum gz_err add_offer_todo(const struct settlement_todo_context *x)
+/* Adds the to-do item for approving a repayment offer. The head of department (ROLE_CHIEF) may
+ * approve any offer, but is asked to only if the offer is for less than the debt, which an ordinary
+ * reviewer may not approve. */
+static enum gz_err add_settlement_offer_todo(const struct settlement_todo_context *x)
 {
-    const struct settlement_offer *o = &x->s->machine.newest;
-    const struct account          *who = x->list->who;
-    struct todo                    d = {.way = &offer_step, .is_shared = true};
+    const struct settlement_offer *o = &x->s->state_machine.newest_offer;
+    const struct account          *who = x->list->viewer;
+    struct todo_item               d = {.next_step = &offer_step, .is_for_whole_role = true};
     todo_set_amount(&d, o->sum, "方案总额");
-    d.on = settlement_offer_deadline(o);
-    d.is_mine = settlement_dry_run(x->s, who, SETTLEMENT_AGREE) == STEP_ACCEPTED &&
-                (account_may(who, ACT_SUIT_REVIEW) || money_cmp(o->sum, o->owed) < 0);
+    d.due_on = settlement_offer_deadline(o);
+    d.is_mine = settlement_check_event_allowed(x->s, who, SETTLEMENT_AGREE) == STEP_ACCEPTED &&
+                (account_role_allows(who, ACT_SUIT_REVIEW) || money_cmp(o->sum, o->owed) < 0);
     return add_settlement_todo(x, d, "方案失效");
 }
 
-/* Adds the items for a settlement's outcome. A breach is still reported if another offer has
- * followed it. */
-static enum gz_err add_outcome_todos(const struct settlement_todo_context *x)
+/* Adds the to-do items for a settlement's outcome. A breach of the plan is still reported even if a
+ * new offer has been made since. */
+static enum gz_err add_settlement_outcome_todos(const struct settlement_todo_context *x)
 {
-    const struct loan_settlement *s = x->s;
-    const struct date             since = date_of_days(s->standing.since);
-    struct todo news = {.way = &refused_step, .since = date_in_beijing(s->machine.last)};
-    struct todo waiver = {.way = &fulfilled_step, .since = since};
-    struct todo recall = {.since = date_of_days(s->misjudged.until)};
-    if (s->standing.state == TERMS_BROKEN)
-        news = (struct todo){.way = &broken_step, .since = since};
-    todo_set_amount(&waiver, money_of_fen(s->remainder), "待减免金额");
-    recall.way = s->misjudged.as == TERMS_KEPT ? &unfulfilled_step : &unbroken_step;
-    if (s->remainder > 0) TRY(add_settlement_todo(x, waiver, NULL));
-    if (s->misjudged.has_sent) TRY(add_settlement_todo(x, recall, NULL));
-    return s->has_news ? add_settlement_todo(x, news, NULL) : GZ_OK;
+    const struct repayment_settlement *s = x->s;
+    const struct date                  since = date_of_days(s->progress.since);
+    struct todo_item                   outcome = {
+                          .next_step = &refused_step,
+                          .since = date_in_beijing(s->state_machine.last_event_at),
+    };
+    struct todo_item waiver = {.next_step = &fulfilled_step, .since = since};
+    struct todo_item recall = {.since = date_of_days(s->misjudged.until_day)};
+    if (s->progress.state == INSTALMENT_PLAN_BREACHED)
+        outcome = (struct todo_item){.next_step = &broken_step, .since = since};
+    todo_set_amount(&waiver, money_of_fen(s->remainder_to_waive), "待减免金额");
+    recall.next_step = s->misjudged.assumed_state == INSTALMENT_PLAN_FULFILLED ? &unfulfilled_step
+                                                                               : &unbroken_step;
+    if (s->remainder_to_waive > 0) TRY(add_settlement_todo(x, waiver, NULL));
+    if (s->misjudged.was_acted_on) TRY(add_settlement_todo(x, recall, NULL));
+    return s->has_unacknowledged_outcome ? add_settlement_todo(x, outcome, NULL) : GZ_OK;
 }
 
-static enum gz_err add_settlement_todos(void *list, const struct loan_settlement *s,
+static enum gz_err add_settlement_todos(void *list, const struct repayment_settlement *s,
                                         const struct loan_branch *lent_by)
 {
     const struct settlement_todo_context x = {list, s, lent_by};
-    const struct dated_sum               next = s->standing.next;
-    const struct todo                    request = {.way = &request_step, .since = s->agreed_on};
-    struct todo instalment = {.way = &instalment_step, .on = date_of_days(next.day)};
+    const struct dated_sum               next = s->progress.next_instalment;
+    const struct todo_item request = {.next_step = &request_step, .since = s->agreed_on};
+    struct todo_item instalment = {.next_step = &instalment_step, .due_on = date_of_days(next.day)};
     todo_set_amount(&instalment, money_of_fen(next.amount), "本期应还");
-    if (settlement_has_offer(s) && !s->machine.newest.has_bank_agreed) TRY(add_offer_todo(&x));
-    if (s->needs_request) TRY(add_settlement_todo(&x, request, NULL));
-    if (settlement_is_running(s) && next.amount > 0)
+    if (settlement_has_open_offer(s) && !s->state_machine.newest_offer.has_bank_agreed)
+        TRY(add_settlement_offer_todo(&x));
+    if (s->needs_confirmation_motion) TRY(add_settlement_todo(&x, request, NULL));
+    if (settlement_plan_is_running(s) && next.amount > 0)
         TRY(add_settlement_todo(&x, instalment, "未还足的按违约处理"));
-    return add_outcome_todos(&x);
+    return add_settlement_outcome_todos(&x);
 }
 
-enum gz_err todo_list_add_settlements(struct todo_list *l, struct deadline_cache *days,
+enum gz_err todo_list_add_settlements(struct todo_list *l, struct deadline_cache *deadlines,
                                       const struct permission_request *who)
 {
-    return deadline_cache_each_settlement(days, who, SETTLEMENT_NOT_ENDED, add_settlement_todos, l);
+    return deadline_cache_each_settlement(deadlines, who, SETTLEMENT_NOT_ENDED,
+                                          add_settlement_todos, l);
 }

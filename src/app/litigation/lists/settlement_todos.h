@@ -5,5 +5,5 @@
 
 /* Adds the to-do items of all unfinished settlements that `who` may access. Call this before
  * todo_list_sort_and_finish. */
-enum gz_err todo_list_add_settlements(struct todo_list *l, struct deadline_cache *days,
+enum gz_err todo_list_add_settlements(struct todo_list *l, struct deadline_cache *deadlines,
                                       const struct permission_request *who);

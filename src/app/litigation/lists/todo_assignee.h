@@ -5,38 +5,39 @@
 #pragma once
 #include "app/bank.h"
 #include "store/litigation/todo_assignment.h"
-#include "store/people/account.h"
+#include "store/people/user_account.h"
 #include "store/people/loan_branch.h"
-#include "store/people/stand_in.h"
-#include "app/litigation/deadline/deadline_rows.h"
+#include "store/people/staff_absence.h"
+#include "app/litigation/deadline/calculate_deadline_rows.h"
 
-/* The context for finding assignees. `house` is the bank's display name, used for loans whose
+/* The context for finding assignees. `bank_name` is the bank's display name, used for loans whose
  * contract names no lender. */
-struct assignee_context {
+struct assignee_lookup_context {
     const struct bank *bank;
     struct db         *db;
-    struct bytes       house;
+    struct bytes       bank_name;
 };
 struct todo_assignee {
     int64_t account; /* 0: unassigned */
     /* True if the assignee has seen the item on the to-do page at its current urgency. For an
      * unassigned item, true if anybody has seen it. */
-    bool    has_looked;
+    bool    has_seen;
 };
-/* Finds the assignee of the to-do item that `look` identifies; look.account is ignored. `suit` is a
+/* Finds the assignee of the to-do item that `item` identifies; item.account is ignored. `suit` is a
  * suit's reference, or "". The function reads the database, and the caller must not hold the lock
  * on the encryption keys (key_gate.h), so do not call it from a cache's visitor. GZ_MISSING: the
  * loan was destroyed. */
-enum gz_err todo_assignee_get(const struct assignee_context *at, struct todo_seen look,
-                              const char *suit, struct todo_assignee *out);
+enum gz_err todo_assignee_get(const struct assignee_lookup_context *context,
+                              struct todo_item_seen_key item, const char *suit,
+                              struct todo_assignee *out);
 
 /* Reads which staff are absent today, and who their deputies are. */
-enum gz_err todo_absences_read(struct db *db, struct stand_ins *out);
+enum gz_err todo_staff_absences_read(struct db *db, struct staff_absences *out);
 
 /* Returns true if the account is eligible for a to-do item with this code on a loan of this
  * branch. */
 bool              account_may_take_todo(const char *code, const struct loan_branch *lent_by,
-                                        const struct account *a, struct bytes house);
-/* Maps a deadline's level to an urgency. An expired deadline turns yellow again, but gets its own
- * urgency so that staff have to see it once more. */
+                                        const struct account *a, struct bytes bank_name);
+/* Maps a deadline's warning level to a to-do urgency. An expired deadline gets an urgency of its
+ * own, TODO_OVERDUE, so that it counts as unseen again even if staff saw it earlier. */
 enum todo_urgency todo_urgency_of(const struct deadline *row);

@@ -7,21 +7,21 @@
 
 enum gz_err todo_assignee_cache_read(struct todo_assignee_cache *r)
 {
-    TRY(todo_absences_read(r->at.db, &r->absences));
-    return todo_assignment_list(r->at.db, &r->handovers);
+    TRY(todo_staff_absences_read(r->context.db, &r->absences));
+    return todo_assignment_list(r->context.db, &r->assignments);
 }
 
 void todo_assignee_cache_fini(struct todo_assignee_cache *r)
 {
-    buf_fini(&r->handovers);
-    stand_ins_fini(&r->absences);
+    buf_fini(&r->assignments);
+    staff_absences_fini(&r->absences);
     wiped_buf_fini(&r->accounts);
 }
 
-static int compare_handover(const void *claim, const void *handover)
+static int compare_query_to_assignment(const void *query, const void *assignment)
 {
-    const struct assignee_query  *c = claim;
-    const struct todo_assignment *h = handover;
+    const struct assignee_query  *c = query;
+    const struct todo_assignment *h = assignment;
     return c->loan_id != h->loan_id ? (c->loan_id < h->loan_id ? -1 : 1) : strcmp(c->code, h->code);
 }
 
@@ -40,25 +40,25 @@ static enum gz_err assign_if_eligible(struct todo_assignee_cache *r, const struc
     const struct account *known = find_account(r, id);
     struct account        read;
     if (known == NULL) {
-        TRY(account_get_by_id(r->at.db, id, &read));
+        TRY(account_get_by_id(r->context.db, id, &read));
         TRY(buf_add(&r->accounts, (struct bytes){(const uint8_t *)&read, sizeof read}));
         known = &read;
     }
-    if (account_may_take_todo(c->code, c->lent_by, known, r->at.house)) *account = id;
+    if (account_may_take_todo(c->code, c->lent_by, known, r->context.bank_name)) *account = id;
     return GZ_OK;
 }
 
 enum gz_err todo_assignee_cache_find(struct todo_assignee_cache *r, const struct assignee_query *c,
                                      int64_t *account)
 {
-    const size_t                  n = r->handovers.n / sizeof(struct todo_assignment);
+    const size_t                  n = r->assignments.n / sizeof(struct todo_assignment);
     const struct todo_assignment *h =
-        n == 0 ? NULL : bsearch(c, r->handovers.p, n, sizeof *h, compare_handover);
-    const int64_t id = h != NULL ? h->account : c->officer;
+        n == 0 ? NULL : bsearch(c, r->assignments.p, n, sizeof *h, compare_query_to_assignment);
+    const int64_t id = h != NULL ? h->assignee_id : c->officer;
     *account = 0;
     if (id == 0) return GZ_OK;
     TRY(assign_if_eligible(r, c, id, account));
-    const int64_t deputy = stand_ins_acting_account(&r->absences, *account);
+    const int64_t deputy = staff_absences_resolve_deputy(&r->absences, *account);
     return deputy == *account ? GZ_OK : assign_if_eligible(r, c, deputy, account);
 }
 

@@ -4,11 +4,12 @@
 #include "app/litigation/lists/todo_assignee.h"
 
 struct todo_assignee_cache {
-    struct assignee_context at;
-    struct buf       handovers, accounts; /* arrays of struct todo_assignment and struct account */
-    struct stand_ins absences;
+    struct assignee_lookup_context context;
+    struct buf assignments, accounts; /* arrays of struct todo_assignment and struct account */
+    struct staff_absences absences;
 };
-/* Loads the handovers and absences. The caller sets r->at and zeroes the rest. */
+/* Loads the to-do assignments and staff absences. The caller sets r->context and zeroes the
+ * rest. */
 enum gz_err todo_assignee_cache_read(struct todo_assignee_cache *r);
 void        todo_assignee_cache_fini(struct todo_assignee_cache *r);
 

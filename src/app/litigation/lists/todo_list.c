@@ -4,12 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/lists/todo_step_choice.h"
-#include "app/litigation/lists/procedure_todos.h"
+#include "app/litigation/lists/choose_todo_next_step.h"
+#include "app/litigation/lists/compliance_todos.h"
 #include "app/litigation/lists/settlement_todos.h"
-#include "app/litigation/deadline/deadline_rows.h"
-#include "app/litigation/history/judgment.h"
-#include "base/date_text.h"
+#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/history/suit_judgment_state.h"
+#include "base/chinese_date.h"
 #include "base/heap_cleanup.h"
 #include "base/wiped_buf.h"
 
@@ -21,128 +21,132 @@ enum { WEEK_DAYS = 7, INSTALMENT_NOTICE_DAYS = 30 };
 enum gz_err todo_list_begin(struct todo_list *l)
 {
     TRY(buf_add_byte(&l->texts, 0));
-    l->hearings.db = l->roster.at.db;
-    return todo_assignee_cache_read(&l->roster);
+    l->hearings.db = l->assignees.context.db;
+    return todo_assignee_cache_read(&l->assignees);
 }
 
 void todo_list_fini(struct todo_list *l)
 {
-    todo_assignee_cache_fini(&l->roster);
+    todo_assignee_cache_fini(&l->assignees);
     hearing_list_fini(&l->hearings);
-    buf_fini(&l->duties);
-    buf_fini(&l->works);
-    buf_fini(&l->counter_suits);
-    buf_fini(&l->ahead);
-    buf_fini(&l->unsued);
+    buf_fini(&l->items);
+    buf_fini(&l->suit_states);
+    buf_fini(&l->suits_filed_in_person);
+    buf_fini(&l->calendar_items);
+    buf_fini(&l->unsued_loans);
     wiped_buf_fini(&l->texts);
 }
 
 /* The list copies its texts, because texts from the suit and deadline caches are valid only during
  * a visitor's callback. */
-enum gz_err todo_list_store_bytes(struct todo_list *l, struct bytes text, size_t *at)
+enum gz_err todo_list_store_bytes(struct todo_list *l, struct bytes text, size_t *offset)
 {
     if (text.n == 0) return GZ_OK;
-    *at = l->texts.n;
+    *offset = l->texts.n;
     TRY(buf_add(&l->texts, text));
     return buf_add_byte(&l->texts, 0);
 }
 
-enum gz_err todo_list_store_text(struct todo_list *l, const char *text, size_t *at)
+enum gz_err todo_list_store_text(struct todo_list *l, const char *text, size_t *offset)
 {
-    return text == NULL ? GZ_OK : todo_list_store_bytes(l, bytes_str(text), at);
+    return text == NULL ? GZ_OK : todo_list_store_bytes(l, bytes_str(text), offset);
 }
 
-enum gz_err todo_list_add(struct todo_list *l, const struct todo *d)
+enum gz_err todo_list_add(struct todo_list *l, const struct todo_item *d)
 {
-    return buf_add(&l->duties, (struct bytes){(const uint8_t *)d, sizeof *d});
+    return buf_add(&l->items, (struct bytes){(const uint8_t *)d, sizeof *d});
 }
 
-/* --- waiting tasks ---------------------------------------------------------------------------- */
+/* --- to-do items for tasks that have no deadline ---------------------------------------------- */
 
-static struct todo todo_of_pending_task(const struct day_task *t)
+static struct todo_item todo_of_pending_task(const struct daily_todo_group *t)
 {
-    struct todo d = {.way = todo_step_of_task(t->kind),
-                     .group = (OF_CHANGES & DAY_BIT(t->kind)) != 0 ? TODOS_CHANGE : TODOS_OPEN,
-                     .task = t->kind,
-                     .is_waiting = true,
-                     .on = t->due,
-                     .since = t->since,
-                     .amount = t->amount,
-                     .amount_label = day_task_amount_label(t->kind)};
-    (void)snprintf(d.code, sizeof d.code, "%s", day_task_name(t->kind));
+    struct todo_item d = {.next_step = todo_next_step_for_task_kind(t->kind),
+                          .group = (OF_CHANGES & DAY_BIT(t->kind)) != 0 ? TODOS_CHANGE : TODOS_OPEN,
+                          .task = t->kind,
+                          .is_pending_task = true,
+                          .due_on = t->due,
+                          .since = t->waiting_since,
+                          .amount = t->amount,
+                          .amount_label = daily_todo_amount_label(t->kind)};
+    (void)snprintf(d.code, sizeof d.code, "%s", daily_todo_api_name(t->kind));
     return d;
 }
 
-static enum gz_err add_suit_task(struct todo_list *l, const struct cached_suit *s,
-                                 struct suit_todo_state *w, enum day_task_kind kind)
+static enum gz_err add_suit_task_todo(struct todo_list *l, const struct cached_suit *s,
+                                      struct suit_todo_state *w, enum daily_todo_kind kind)
 {
-    const struct day_task t = day_task_of_suit(&w->state, kind);
-    struct todo           d = todo_of_pending_task(&t);
+    const struct daily_todo_group t = daily_todo_make_for_suit(&w->task_facts, kind);
+    struct todo_item              d = todo_of_pending_task(&t);
     d.loan_id = w->loan_id;
-    d.is_shared = (OF_REVIEWERS & DAY_BIT(kind)) != 0;
-    if (!d.is_shared)
+    d.is_for_whole_role = (OF_REVIEWERS & DAY_BIT(kind)) != 0;
+    if (!d.is_for_whole_role)
         TRY(todo_assignee_cache_find(
-            &l->roster, &(struct assignee_query){d.loan_id, d.code, s->lent_by, w->officer},
-            &d.owner));
-    d.is_mine = (w->his_tasks & DAY_BIT(kind)) != 0 ||
-                (!d.is_shared && (d.owner == 0 || todo_list_is_viewer(l, d.owner)));
-    if (kind == DAY_APPROVE && !d.is_mine) d.way = todo_step_named(NEXT_AWAIT_REVIEW);
-    if (kind == DAY_MOTION_REVIEW && !d.is_mine) d.way = todo_step_named(NEXT_MOTION_IN_REVIEW);
-    if (kind == DAY_CHANGED) d.way = todo_step_for_changed_records(w);
-    TRY(todo_list_store_text(l, json_string_value(s->borrower), &d.text.who));
+            &l->assignees, &(struct assignee_query){d.loan_id, d.code, s->lent_by, w->officer},
+            &d.assignee));
+    d.is_mine =
+        (w->viewer_review_tasks & DAY_BIT(kind)) != 0 ||
+        (!d.is_for_whole_role && (d.assignee == 0 || todo_list_is_viewer_account(l, d.assignee)));
+    if (kind == DAY_APPROVE && !d.is_mine) d.next_step = todo_next_step_by_id(NEXT_AWAIT_REVIEW);
+    if (kind == DAY_MOTION_REVIEW && !d.is_mine)
+        d.next_step = todo_next_step_by_id(NEXT_MOTION_IN_REVIEW);
+    if (kind == DAY_CHANGED) d.next_step = next_step_for_changed_loan_records(w);
+    TRY(todo_list_store_text(l, json_string_value(s->borrower), &d.text.party));
     TRY(todo_list_store_text(l, s->reference, &d.text.suit));
     return todo_list_add(l, &d);
 }
 
-/* Returns the open tasks of a suit for both its officer and a reviewer. A change that awaits the
- * reviewer's confirmation is not also a task of the officer. */
-static uint64_t tasks_of_all_roles(const struct cached_suit_state *c, struct date today)
+/* Returns a bit mask of a suit's open tasks, both its officer's and the reviewers'. If the loan's
+ * records have changed and staff have already asked to continue the suit, only the reviewers have a
+ * task for that. */
+static uint64_t suit_task_mask_for_all_roles(const struct cached_suit_state *c, struct date today)
 {
-    struct suit_task_facts state = c->day;
-    state.has_reason = c->reason_by != 0;
-    const uint64_t reviews = day_task_kinds_of_suit(&state, DAY_REVIEWER, today) & OF_REVIEWERS;
-    state.is_own = !state.has_reason;
-    return reviews | day_task_kinds_of_suit(&state, DAY_OFFICER, today);
+    struct suit_todo_input state = c->task_facts;
+    state.has_reason_to_continue = c->continue_requested_by != 0;
+    const uint64_t reviews = daily_todo_kinds_of_suit(&state, DAY_REVIEWER, today) & OF_REVIEWERS;
+    state.is_drafted_by_user = !state.has_reason_to_continue;
+    return reviews | daily_todo_kinds_of_suit(&state, DAY_OFFICER, today);
 }
 
-static enum gz_err add_counter_suit(struct todo_list *l, const struct cached_suit *s)
+static enum gz_err add_suit_filed_in_person(struct todo_list *l, const struct cached_suit *s)
 {
     const struct suit_todo_state w = {
         .loan_id = s->loan_id,
-        .suit_id = s->head.id,
-        .officer = s->head.officer_id,
-        .state = {.reference = bytes_str(s->reference), .suit = s->head.state}};
-    return buf_add(&l->counter_suits, (struct bytes){(const uint8_t *)&w, sizeof w});
+        .suit_id = s->metadata.id,
+        .officer = s->metadata.officer_id,
+        .task_facts = {.reference = bytes_str(s->reference), .suit = s->metadata.state}};
+    return buf_add(&l->suits_filed_in_person, (struct bytes){(const uint8_t *)&w, sizeof w});
 }
 
-enum gz_err todo_list_add_suit(void *list, const struct cached_suit *s)
+enum gz_err todo_list_add_suit_tasks(void *list, const struct cached_suit *s)
 {
     struct todo_list               *l = list;
-    const struct cached_suit_state *c = &s->now;
-    if (c->is_at_counter) return add_counter_suit(l, s);
-    if (!c->is_counted) return GZ_OK;
+    const struct cached_suit_state *c = &s->derived;
+    if (c->is_filed_on_paper) return add_suit_filed_in_person(l, s);
+    if (!c->is_included_in_lists) return GZ_OK;
     struct suit_todo_state w = {.loan_id = s->loan_id,
-                                .suit_id = s->head.id,
-                                .officer = s->head.officer_id,
-                                .state = c->day,
+                                .suit_id = s->metadata.id,
+                                .officer = s->metadata.officer_id,
+                                .task_facts = c->task_facts,
                                 .progress = c->progress,
                                 .motions = c->motions,
-                                .tasks = tasks_of_all_roles(c, l->today),
+                                .tasks = suit_task_mask_for_all_roles(c, l->today),
                                 .first_todo = todo_list_size(l)};
-    w.state.is_own =
-        todo_list_is_viewer(l, w.officer) ||
-        (account_may(l->who, ACT_SUIT_REVIEW) && todo_list_is_viewer(l, s->head.drafted_by));
-    w.state.has_reason = c->reason_by != 0 && !todo_list_is_viewer(l, c->reason_by);
-    if (account_may(l->who, ACT_SUIT_REVIEW))
-        w.his_tasks = day_task_kinds_of_suit(&w.state, DAY_REVIEWER, l->today);
-    for (enum day_task_kind k = 0; k < DAY_TASK_KINDS && w.tasks >> k != 0; k++)
-        if ((w.tasks & DAY_BIT(k)) != 0) TRY(add_suit_task(l, s, &w, k));
-    return buf_add(&l->works, (struct bytes){(const uint8_t *)&w, sizeof w});
+    w.task_facts.is_drafted_by_user = todo_list_is_viewer_account(l, w.officer) ||
+                                      (account_role_allows(l->viewer, ACT_SUIT_REVIEW) &&
+                                       todo_list_is_viewer_account(l, s->metadata.drafted_by));
+    w.task_facts.has_reason_to_continue =
+        c->continue_requested_by != 0 && !todo_list_is_viewer_account(l, c->continue_requested_by);
+    if (account_role_allows(l->viewer, ACT_SUIT_REVIEW))
+        w.viewer_review_tasks = daily_todo_kinds_of_suit(&w.task_facts, DAY_REVIEWER, l->today);
+    for (enum daily_todo_kind k = 0; k < DAY_TASK_KINDS && w.tasks >> k != 0; k++)
+        if ((w.tasks & DAY_BIT(k)) != 0) TRY(add_suit_task_todo(l, s, &w, k));
+    return buf_add(&l->suit_states, (struct bytes){(const uint8_t *)&w, sizeof w});
 }
 
 /* --- finding a deadline's suit ---------------------------------------------------------------- */
 
-static int by_loan_and_newest(const void *a, const void *b)
+static int compare_by_loan_newest_first(const void *a, const void *b)
 {
     const struct suit_todo_state *x = a, *y = b;
     if (x->loan_id != y->loan_id) return x->loan_id < y->loan_id ? -1 : 1;
@@ -151,19 +155,20 @@ static int by_loan_and_newest(const void *a, const void *b)
 
 static void sort_suits_by_loan(struct todo_list *l)
 {
-    const struct buf *const arrays[] = {&l->works, &l->counter_suits};
+    const struct buf *const arrays[] = {&l->suit_states, &l->suits_filed_in_person};
     const size_t            size = sizeof(struct suit_todo_state);
-    for (size_t i = 0; i < COUNT_OF(arrays) && !l->has_days; i++)
-        if (arrays[i]->n > 0) qsort(arrays[i]->p, arrays[i]->n / size, size, by_loan_and_newest);
-    l->has_days = true;
+    for (size_t i = 0; i < COUNT_OF(arrays) && !l->are_suits_sorted; i++)
+        if (arrays[i]->n > 0)
+            qsort(arrays[i]->p, arrays[i]->n / size, size, compare_by_loan_newest_first);
+    l->are_suits_sorted = true;
 }
 
 /* Returns the loan's suit with this reference, or else its newest that was not dropped, or NULL. */
-static struct suit_todo_state *find_suit(const struct buf *works, int64_t loan_id,
-                                         struct bytes reference)
+static struct suit_todo_state *find_suit_todo_state(const struct buf *suit_states, int64_t loan_id,
+                                                    struct bytes reference)
 {
-    struct suit_todo_state *all = (void *)works->p, *newest = NULL;
-    const size_t            n = works->n / sizeof *all;
+    struct suit_todo_state *all = (void *)suit_states->p, *newest = NULL;
+    const size_t            n = suit_states->n / sizeof *all;
     size_t                  at = 0;
     for (size_t end = n; at < end;) {
         const size_t middle = at + (end - at) / 2;
@@ -171,51 +176,54 @@ static struct suit_todo_state *find_suit(const struct buf *works, int64_t loan_i
         else end = middle;
     }
     for (; at < n && all[at].loan_id == loan_id; at++) {
-        if (bytes_eq(all[at].state.reference, reference)) return &all[at];
-        if (newest == NULL && all[at].state.suit != SUIT_DROPPED) newest = &all[at];
+        if (bytes_eq(all[at].task_facts.reference, reference)) return &all[at];
+        if (newest == NULL && all[at].task_facts.suit != SUIT_DROPPED) newest = &all[at];
     }
     return newest;
 }
 
-static void find_suit_of_deadline(const struct todo_list *l, struct deadline_context *r)
+static void find_suit_of_deadline(const struct todo_list *l, struct deadline_todo_context *r)
 {
-    const struct bytes reference = bytes_str(deadline_suit(r->row));
-    r->work = find_suit(&l->works, r->loan->loan_id, reference);
-    r->has_page =
-        r->work != NULL && (reference.n == 0 || bytes_eq(r->work->state.reference, reference));
+    const struct bytes reference = bytes_str(deadline_suit_reference(r->row));
+    r->suit_state = find_suit_todo_state(&l->suit_states, r->loan->loan_id, reference);
+    r->has_suit_page =
+        r->suit_state != NULL &&
+        (reference.n == 0 || bytes_eq(r->suit_state->task_facts.reference, reference));
 }
 
 int64_t todo_list_suit_officer(struct todo_list *l, int64_t loan_id, const char *reference)
 {
     const struct bytes named = bytes_str(reference);
     sort_suits_by_loan(l);
-    const struct suit_todo_state *online = find_suit(&l->works, loan_id, named);
-    const struct suit_todo_state *paper = find_suit(&l->counter_suits, loan_id, named);
+    const struct suit_todo_state *online = find_suit_todo_state(&l->suit_states, loan_id, named);
+    const struct suit_todo_state *paper =
+        find_suit_todo_state(&l->suits_filed_in_person, loan_id, named);
     if (paper == NULL) return online == NULL ? 0 : online->officer;
-    if (online == NULL || bytes_eq(paper->state.reference, named)) return paper->officer;
+    if (online == NULL || bytes_eq(paper->task_facts.reference, named)) return paper->officer;
     const bool is_online =
-        bytes_eq(online->state.reference, named) || online->suit_id > paper->suit_id;
+        bytes_eq(online->task_facts.reference, named) || online->suit_id > paper->suit_id;
     return is_online ? online->officer : paper->officer;
 }
 
-/* --- deadlines -------------------------------------------------------------------------------- */
+/* --- to-do items for deadlines ---------------------------------------------------------------- */
 
-static struct todo todo_of_deadline(const struct todo_list *l, const struct deadline_context *r)
+static struct todo_item todo_of_deadline(const struct todo_list             *l,
+                                         const struct deadline_todo_context *r)
 {
-    struct todo   d = {.loan_id = r->loan->loan_id,
-                       .urgency = todo_urgency_of(r->row),
-                       .is_doubtful = r->row->state == DEADLINE_DOUBTFUL,
-                       .is_held = r->row->state == DEADLINE_HELD,
-                       .on = r->row->last,
-                       .latest = r->row->latest,
-                       .at_stake = r->row->at_stake};
-    const int64_t left = date_to_days(d.on) - date_to_days(l->today);
+    struct todo_item d = {.loan_id = r->loan->loan_id,
+                          .urgency = todo_urgency_of(r->row),
+                          .is_doubtful = r->row->state == DEADLINE_DOUBTFUL,
+                          .is_held = r->row->state == DEADLINE_SUSPENDED_BY_SUIT,
+                          .due_on = r->row->last,
+                          .latest = r->row->latest,
+                          .rights_at_risk_n = r->row->rights_at_stake};
+    const int64_t    left = date_to_days(d.due_on) - date_to_days(l->today);
     d.group = r->row->who == DEADLINE_OF_COURT ? TODOS_COURT
-              : d.urgency == TODO_OVER         ? TODOS_OPEN
+              : d.urgency == TODO_OVERDUE      ? TODOS_OPEN
               : left <= 0                      ? TODOS_DUE
               : left <= WEEK_DAYS              ? TODOS_WEEK
                                                : TODOS_MONTH;
-    (void)snprintf(d.code, sizeof d.code, "%s", r->row->words->code);
+    (void)snprintf(d.code, sizeof d.code, "%s", r->row->wording->api_name);
     todo_set_amount(&d, r->loan->owed.sum, TODO_DEBT_LABEL);
     return d;
 }
@@ -227,268 +235,283 @@ static bool is_guarantor_deadline(const struct deadline *row)
 
 static const char *party_name_in_row(const struct deadline *row)
 {
-    return is_guarantor_deadline(row) ? row->party_label : row->thing_name;
+    return is_guarantor_deadline(row) ? row->party_label : row->asset_name;
 }
 
-/* Stores the text that says whom the item concerns, such as "何丽华，和兴建材的保证人". `others` is
- * the item's existing text, to which this row's name is prepended, or NULL. */
-static enum gz_err store_party_text(struct todo_list *l, const struct deadline_context *r,
-                                    const char *others, size_t *at)
+/* Stores the Chinese text that names the party of a to-do item, such as "A, guarantor of B". If the
+ * item already names other parties, `existing_text` is that text, and this deadline's party is put
+ * before it; otherwise it is NULL. */
+static enum gz_err store_party_text(struct todo_list *l, const struct deadline_todo_context *r,
+                                    const char *existing_text, size_t *offset)
 {
     DEFER(wiped_buf_fini) struct buf who = {0};
     const char                      *borrower = r->loan->history->borrower;
     const char                      *named = party_name_in_row(r->row);
-    if (others != NULL && named[0] == 0) return GZ_OK;
+    if (existing_text != NULL && named[0] == 0) return GZ_OK;
     if (borrower[0] == 0) borrower = r->loan->history->contract_no;
     if (borrower[0] == 0) borrower = r->loan->history->id;
-    if (named[0] == 0) return todo_list_store_text(l, borrower, at);
-    if (others != NULL) TRY(buf_add_all(&who, named, "、", others));
+    if (named[0] == 0) return todo_list_store_text(l, borrower, offset);
+    if (existing_text != NULL) TRY(buf_add_all(&who, named, "、", existing_text));
     else
         TRY(buf_add_all(&who, named, "，", borrower,
                         is_guarantor_deadline(r->row) ? "的保证人" : "一案"));
     TRY(buf_add_byte(&who, 0));
-    return todo_list_store_text(l, (const char *)who.p, at);
+    return todo_list_store_text(l, (const char *)who.p, offset);
 }
 
-static const char *linked_suit_reference(const struct deadline_context *r)
+static const char *suit_reference_for_todo_url(const struct deadline_todo_context *r)
 {
-    return r->has_page ? (const char *)r->work->state.reference.p : "";
+    return r->has_suit_page ? (const char *)r->suit_state->task_facts.reference.p : "";
 }
 
-/* Appends a hearing's attendee and any clash to l->texts. A distant hearing is listed without a
- * deadline, so its date goes into the text too. */
-static enum gz_err describe_hearing(struct todo_list *l, const struct deadline_context *r)
+/* Appends to the to-do list's texts who attends the hearing, and any other hearing of that person
+ * that clashes with it. If the to-do item shows no due date, the text also gives the hearing's
+ * date. */
+static enum gz_err store_hearing_details_text(struct todo_list                   *l,
+                                              const struct deadline_todo_context *r)
 {
     const struct hearing *h = r->hearing;
-    if (r->duty.is_waiting) TRY(buf_addf(&l->texts, "，%s开庭", date_in_chinese(h->at.on).text));
-    if (h->goer.person[0] != 0) TRY(buf_add_all(&l->texts, "，", h->goer.person, "出庭"));
+    if (r->todo.is_pending_task)
+        TRY(buf_addf(&l->texts, "，%s开庭", date_in_chinese(h->slot.on).text));
+    if (h->attendee.person[0] != 0) TRY(buf_add_all(&l->texts, "，", h->attendee.person, "出庭"));
     if (r->clash == NULL) return GZ_OK;
     TRY(buf_add_str(&l->texts, "，但其"));
     return hearing_describe_clash(h, r->clash, &l->texts);
 }
 
-static enum gz_err store_todo_texts(struct todo_list *l, struct deadline_context *r)
+static enum gz_err store_todo_texts(struct todo_list *l, struct deadline_todo_context *r)
 {
-    const struct loan_history *history = r->loan->history;
-    const struct history_suit *suit = loan_history_suit(history, r->row->suit);
-    struct todo_texts         *t = &r->duty.text;
-    TRY(store_party_text(l, r, NULL, &t->who));
-    TRY(todo_list_store_text(l, r->row->words->kind, &t->kind));
-    TRY(todo_list_store_text(l, r->row->words->todo, &t->todo));
-    TRY(todo_list_store_text(l, r->row->words->loss, &t->loss));
-    TRY(todo_list_store_text(l, r->row->time, &t->hour));
+    const struct loan_history     *history = r->loan->history;
+    const struct suit_in_history  *suit = loan_history_suit_by_reference(history, r->row->suit);
+    struct todo_item_text_offsets *t = &r->todo.text;
+    TRY(store_party_text(l, r, NULL, &t->party));
+    TRY(todo_list_store_text(l, r->row->wording->label, &t->kind));
+    TRY(todo_list_store_text(l, r->row->wording->required_action, &t->action));
+    TRY(todo_list_store_text(l, r->row->wording->consequence, &t->consequence));
+    TRY(todo_list_store_text(l, r->row->time, &t->time_of_day));
     TRY(todo_list_store_text(l, history->id, &t->loan));
     TRY(todo_list_store_text(l, history->contract_no, &t->contract_no));
-    TRY(todo_list_store_text(l, linked_suit_reference(r), &t->suit));
-    TRY(todo_list_store_text(l, r->row->fee_sent, &t->where));
-    if (r->duty.group != TODOS_COURT && r->row->code != LAST_DAY_HEARING) return GZ_OK;
-    t->where = l->texts.n;
+    TRY(todo_list_store_text(l, suit_reference_for_todo_url(r), &t->suit));
+    TRY(todo_list_store_text(l, r->row->fee_sent, &t->details));
+    if (r->todo.group != TODOS_COURT && r->row->code != LAST_DAY_HEARING) return GZ_OK;
+    t->details = l->texts.n;
     const char *court = suit->court;
     TRY(buf_add_all(&l->texts, court[0] == 0 && r->hearing != NULL ? "法院" : court,
                     r->row->code == LAST_DAY_HEARING ? suit->course.room : ""));
-    if (r->hearing != NULL) TRY(describe_hearing(l, r));
+    if (r->hearing != NULL) TRY(store_hearing_details_text(l, r));
     return buf_add_byte(&l->texts, 0);
 }
 
-static enum gz_err store_deadline_todo(struct todo_list *l, struct deadline_context *r)
+static enum gz_err store_deadline_todo(struct todo_list *l, struct deadline_todo_context *r)
 {
-    struct todo                *d = &r->duty;
+    struct todo_item           *d = &r->todo;
     const struct assignee_query claim = {
         d->loan_id, d->code, r->loan->lent_by,
-        todo_list_suit_officer(l, d->loan_id, deadline_suit(r->row))};
-    TRY(todo_assignee_cache_find(&l->roster, &claim, &d->owner));
-    d->is_mine = d->is_mine || d->owner == 0 || todo_list_is_viewer(l, d->owner);
+        todo_list_suit_officer(l, d->loan_id, deadline_suit_reference(r->row))};
+    TRY(todo_assignee_cache_find(&l->assignees, &claim, &d->assignee));
+    d->is_mine = d->is_mine || d->assignee == 0 || todo_list_is_viewer_account(l, d->assignee);
     TRY(store_todo_texts(l, r));
     return todo_list_add(l, d);
 }
 
 /* Adds a deadline to the to-do list. Deadlines for two loan notes or guarantors that need the same
- * action on the same day are merged into one item. `places` maps each of the loan's deadlines to
- * the index of its item, and is filled in for this deadline. */
-static enum gz_err add_deadline_todo(struct todo_list *l, struct deadline_context *r,
-                                     size_t *places)
+ * action on the same day are merged into one item. `item_indexes` maps each of the loan's deadlines
+ * to the index of its item, and is filled in for this deadline. */
+static enum gz_err add_deadline_todo(struct todo_list *l, struct deadline_todo_context *r,
+                                     size_t *item_indexes)
 {
-    const struct deadline *rows = r->loan->rows.all;
+    const struct deadline *rows = r->loan->todo_rows.all;
     const size_t           n = (size_t)(r->row - rows);
-    struct todo           *same = NULL;
-    r->duty = todo_of_deadline(l, r);
+    struct todo_item      *same = NULL;
+    r->todo = todo_of_deadline(l, r);
     find_suit_of_deadline(l, r);
-    r->duty.way = todo_step_choose(l, r);
-    places[n] = todo_list_size(l);
+    r->todo.next_step = choose_next_step_for_deadline_todo(l, r);
+    item_indexes[n] = todo_list_size(l);
     for (size_t i = 0; i < n; i++) {
-        struct todo *d = todo_list_at(l, places[i]);
-        if (!todos_share_row(d, &r->duty) ||
-            strcmp(todo_list_text_at(l, d->text.suit), linked_suit_reference(r)) != 0)
+        struct todo_item *d = todo_list_at(l, item_indexes[i]);
+        if (!todos_share_display_row(d, &r->todo) ||
+            strcmp(todo_list_text_at(l, d->text.suit), suit_reference_for_todo_url(r)) != 0)
             continue;
         same = d;
-        places[n] = places[i];
+        item_indexes[n] = item_indexes[i];
         if (strcmp(party_name_in_row(&rows[i]), party_name_in_row(r->row)) == 0) return GZ_OK;
     }
     return same == NULL
                ? store_deadline_todo(l, r)
-               : store_party_text(l, r, todo_list_text_at(l, same->text.who), &same->text.who);
+               : store_party_text(l, r, todo_list_text_at(l, same->text.party), &same->text.party);
 }
 
-/* Lists a distant hearing as a waiting task if it has no attendee, or if the attendee has a
- * clash. */
-static enum gz_err add_distant_hearing_task(struct todo_list *l, struct deadline_context *r)
+/* Lists a distant hearing as a pending task if it has no attendee, or if the attendee has another
+ * hearing at a clashing time. */
+static enum gz_err add_todo_for_hearing_attendance(struct todo_list             *l,
+                                                   struct deadline_todo_context *r)
 {
-    struct todo *d = &r->duty;
-    d->way = todo_step_choose(l, r);
-    if (d->way == todo_step_named(NEXT_ATTENDED)) return GZ_OK;
+    struct todo_item *d = &r->todo;
+    d->next_step = choose_next_step_for_deadline_todo(l, r);
+    if (d->next_step == todo_next_step_by_id(NEXT_ATTENDED)) return GZ_OK;
     d->group = r->clash != NULL ? TODOS_CHANGE : TODOS_OPEN;
-    d->is_waiting = true;
+    d->is_pending_task = true;
     d->task = DAY_TASK_KINDS;
-    d->on = (struct date){0};
+    d->due_on = (struct date){0};
     d->since = r->row->from;
     return store_deadline_todo(l, r);
 }
 
-/* Handles a deadline that is too far away to be a to-do item. Its date is shown with the suit's
- * task and in the calendar. */
-static enum gz_err add_distant_deadline(struct todo_list *l, struct deadline_context *r)
+/* Adds to the calendar a deadline that is too far away for the to-do list. If the suit has a task
+ * for this deadline, such as paying the fee, that task gets the date too. */
+static enum gz_err add_distant_deadline_to_calendar(struct todo_list             *l,
+                                                    struct deadline_todo_context *r)
 {
-    r->duty = todo_of_deadline(l, r);
+    r->todo = todo_of_deadline(l, r);
     find_suit_of_deadline(l, r);
-    if (r->has_page) {
-        struct suit_task_facts *c = &r->work->state;
-        if (r->row->code == LAST_DAY_FEE) c->fee_due = r->duty.on;
-        if (r->row->code == LAST_DAY_SUPPLEMENT) c->supplement_due = r->duty.on;
-        if (c->papers_due.year == 0) c->papers_due = c->supplement_due;
+    if (r->has_suit_page) {
+        struct suit_todo_input *c = &r->suit_state->task_facts;
+        if (r->row->code == LAST_DAY_FEE) c->fee_due = r->todo.due_on;
+        if (r->row->code == LAST_DAY_SUPPLEMENT) c->supplement_due = r->todo.due_on;
+        if (c->filing_due.year == 0) c->filing_due = c->supplement_due;
     }
-    TRY(buf_add(&l->ahead, (struct bytes){(const uint8_t *)&r->duty, sizeof r->duty}));
-    return r->row->code == LAST_DAY_HEARING ? add_distant_hearing_task(l, r) : GZ_OK;
+    TRY(buf_add(&l->calendar_items, (struct bytes){(const uint8_t *)&r->todo, sizeof r->todo}));
+    return r->row->code == LAST_DAY_HEARING ? add_todo_for_hearing_attendance(l, r) : GZ_OK;
 }
 
 /* Adds a task that follows from the court's docket but has no deadline. */
-static enum gz_err add_docket_task(struct todo_list *l, const struct listed_deadlines *loan,
-                                   const char *reference, struct day_task t)
+static enum gz_err add_docket_task_todo(struct todo_list *l, const struct loan_deadlines_view *loan,
+                                        const char *reference, struct daily_todo_group t)
 {
-    struct deadline         row = deadline_blank;
-    struct deadline_context r = {.loan = loan, .row = &row, .duty = todo_of_pending_task(&t)};
+    struct deadline              row = deadline_blank;
+    struct deadline_todo_context r = {.loan = loan, .row = &row, .todo = todo_of_pending_task(&t)};
     row.suit = reference;
-    r.duty.loan_id = loan->loan_id;
-    if (money_fen(t.amount) == 0) todo_set_amount(&r.duty, loan->owed.sum, TODO_DEBT_LABEL);
+    r.todo.loan_id = loan->loan_id;
+    if (money_fen(t.amount) == 0) todo_set_amount(&r.todo, loan->owed.sum, TODO_DEBT_LABEL);
     find_suit_of_deadline(l, &r);
-    r.duty.way = todo_step_of_docket_task(&r);
+    r.todo.next_step = next_step_for_docket_task(&r);
     return store_deadline_todo(l, &r);
 }
 
 /* Adds the task of reviewing a request to record the loan's sale or write-off. Any reviewer with
  * access to the loan may answer it. */
-static enum gz_err add_sale_or_write_off_review(struct todo_list              *l,
-                                                const struct listed_deadlines *loan)
+static enum gz_err add_sale_or_write_off_review_todo(struct todo_list                 *l,
+                                                     const struct loan_deadlines_view *loan)
 {
-    const struct day_task t = {DAY_STATUS_REVIEW, .since = loan->history->unreviewed_on};
-    if (t.since.year == 0 || !account_may(l->who, ACT_SUIT_CONFIRM)) return GZ_OK;
-    struct deadline_context r = {
-        .loan = loan, .row = &deadline_blank, .duty = todo_of_pending_task(&t)};
-    r.duty.loan_id = loan->loan_id;
-    todo_set_amount(&r.duty, loan->owed.sum, TODO_DEBT_LABEL);
-    r.duty.is_shared = r.duty.is_mine = true;
+    const struct daily_todo_group t = {DAY_STATUS_REVIEW,
+                                       .waiting_since = loan->history->unreviewed_on};
+    if (t.waiting_since.year == 0 || !account_role_allows(l->viewer, ACT_SUIT_CONFIRM))
+        return GZ_OK;
+    struct deadline_todo_context r = {
+        .loan = loan, .row = &deadline_blank, .todo = todo_of_pending_task(&t)};
+    r.todo.loan_id = loan->loan_id;
+    todo_set_amount(&r.todo, loan->owed.sum, TODO_DEBT_LABEL);
+    r.todo.is_for_whole_role = r.todo.is_mine = true;
     TRY(store_todo_texts(l, &r));
-    return todo_list_add(l, &r.duty);
+    return todo_list_add(l, &r.todo);
 }
 
 /* Adds a to-do item about a judgment, unless the task has no start date. The item always links to
  * the suit's page, which exists even for a suit that was filed at the counter. */
-static enum gz_err add_judgment_task(struct todo_list *l, const struct listed_deadlines *loan,
-                                     const char *reference, struct day_task t)
+static enum gz_err add_judgment_task_todo(struct todo_list                 *l,
+                                          const struct loan_deadlines_view *loan,
+                                          const char *reference, struct daily_todo_group t)
 {
-    if (t.since.year == 0) return GZ_OK;
-    TRY(add_docket_task(l, loan, reference, t));
+    if (t.waiting_since.year == 0) return GZ_OK;
+    TRY(add_docket_task_todo(l, loan, reference, t));
     return todo_list_store_text(l, reference, &todo_list_at(l, todo_list_size(l) - 1)->text.suit);
 }
 
-static const enum day_task_kind task_of_check[] = {
-    [CHECK_DAYS] = DAY_TWO_SOURCES,       [CHECK_DOMICILE] = DAY_TWO_SOURCES,
-    [CHECK_AWAITED] = DAY_AWAITING_MONEY, [CHECK_ENDED] = DAY_ENDED_REVIEW,
-    [CHECK_SETTLED] = DAY_SETTLED_REVIEW, [CHECK_PART] = DAY_PART_REVIEW};
+static const enum daily_todo_kind task_of_check[] = {
+    [CHECK_DATE_CONFLICT] = DAY_TWO_SOURCES,    [CHECK_DOMICILE] = DAY_TWO_SOURCES,
+    [CHECK_MONEY_AWAITED] = DAY_AWAITING_MONEY, [CHECK_ENFORCEMENT_ENDED] = DAY_ENDED_REVIEW,
+    [CHECK_SETTLED] = DAY_SETTLED_REVIEW,       [CHECK_OPERATIVE_PART] = DAY_PART_REVIEW};
 
 /* Adds a to-do item for a discrepancy or manual entry that a person must verify
- * (verification_item.h). A loan's checks that lead to the same task are merged into the item of the
- * first. Any reviewer with access to the loan may answer a check that is meant for reviewers. */
-static enum gz_err add_check(struct todo_list *l, const struct listed_deadlines *loan,
-                             const struct verification_item *check)
+ * (discrepancies_to_verify.h). A loan's discrepancies that lead to the same kind of task share one
+ * item. If a reviewer is needed, any reviewer with access to the loan may handle it. */
+static enum gz_err add_discrepancy_todo(struct todo_list *l, const struct loan_deadlines_view *loan,
+                                        const struct discrepancy_to_verify *discrepancy)
 {
-    DEFER(wiped_buf_fini) struct buf says = {0};
-    struct day_task                  t = {task_of_check[check->kind], .since = check->since};
-    const bool                       is_review = verification_needs_reviewer(check);
-    if (is_review && !account_may(l->who, ACT_SUIT_CONFIRM)) return GZ_OK;
+    DEFER(wiped_buf_fini) struct buf description = {0};
+    struct daily_todo_group          t = {task_of_check[discrepancy->kind],
+                                          .waiting_since = discrepancy->since};
+    const bool                       is_review = discrepancy_needs_reviewer(discrepancy);
+    if (is_review && !account_role_allows(l->viewer, ACT_SUIT_CONFIRM)) return GZ_OK;
     POOL_EACH(alike, loan->history->checks) {
         if (task_of_check[alike->kind] != t.kind) continue;
-        if (alike < check) return GZ_OK;
-        TRY(buf_add_str(&says, alike->says));
+        if (alike < discrepancy) return GZ_OK;
+        TRY(buf_add_str(&description, alike->says));
         TRY(money_add(t.amount, alike->amount.sum, &t.amount));
     }
-    TRY(add_docket_task(l, loan, check->suit, t));
-    struct todo *d = todo_list_at(l, todo_list_size(l) - 1);
+    TRY(add_docket_task_todo(l, loan, discrepancy->suit, t));
+    struct todo_item *d = todo_list_at(l, todo_list_size(l) - 1);
     if (money_fen(t.amount) != 0) d->amount_label = "未到账金额";
     if (is_review) {
-        d->is_shared = d->is_mine = true;
-        d->owner = 0;
+        d->is_for_whole_role = d->is_mine = true;
+        d->assignee = 0;
     }
     d->text.suit = 0;
-    if (!loan_history_suit(loan->history, check->suit)->is_entered)
-        TRY(todo_list_store_text(l, check->suit, &d->text.suit));
-    return todo_list_store_bytes(l, buf_bytes(&says), &d->text.where);
+    if (!loan_history_suit_by_reference(loan->history, discrepancy->suit)->is_entered)
+        TRY(todo_list_store_text(l, discrepancy->suit, &d->text.suit));
+    return todo_list_store_bytes(l, buf_bytes(&description), &d->text.details);
 }
 
-/* Adds the tasks that follow a judgment. The task of enforcing it is left out once the deadline for
- * enforcement has its own row. */
-static enum gz_err add_judgment_tasks(struct todo_list *l, const struct listed_deadlines *loan,
-                                      const struct history_suit *suit)
+/* Adds the to-do items that follow a judgment. The task of enforcing the judgment is left out once
+ * the deadline for enforcement is on the to-do list. */
+static enum gz_err add_judgment_task_todos(struct todo_list                 *l,
+                                           const struct loan_deadlines_view *loan,
+                                           const struct suit_in_history     *suit)
 {
-    const char           *reference = suit->reference;
-    const struct day_task part = {DAY_PART_DUE, .since = suit->part_due_on};
-    const struct day_task effect = {DAY_EFFECT_DUE, .since = suit->effect_due_on};
-    const struct day_task unpaid = {DAY_ENFORCEABLE, .since = suit->enforce_from};
-    const bool            is_unpaid = unpaid.since.year != 0 &&
-                           date_to_days(unpaid.since) <= date_to_days(l->today) &&
-                           deadline_rows_find(&loan->rows, LAST_DAY_ENFORCE, reference) == NULL;
-    TRY(add_judgment_task(l, loan, reference, effect));
-    return add_judgment_task(l, loan, reference, is_unpaid && part.since.year == 0 ? unpaid : part);
+    const char                   *reference = suit->reference;
+    const struct daily_todo_group part = {DAY_PART_DUE, .waiting_since = suit->part_due_on};
+    const struct daily_todo_group effect = {DAY_EFFECT_DUE, .waiting_since = suit->effect_due_on};
+    const struct daily_todo_group unpaid = {DAY_ENFORCEABLE, .waiting_since = suit->enforce_from};
+    const bool                    is_unpaid =
+        unpaid.waiting_since.year != 0 &&
+        date_to_days(unpaid.waiting_since) <= date_to_days(l->today) &&
+        deadline_rows_find(&loan->todo_rows, LAST_DAY_ENFORCE, reference) == NULL;
+    TRY(add_judgment_task_todo(l, loan, reference, effect));
+    return add_judgment_task_todo(l, loan, reference,
+                                  is_unpaid && part.waiting_since.year == 0 ? unpaid : part);
 }
 
-/* Adds the task of claiming a fee refund, since a court refunds only on request and needs an
- * account number. After the refund deadline, the deadline's row replaces the task. A judgment alone
- * does not show that any refund is due, so it adds no task. */
-static enum gz_err add_refund_task(struct todo_list *l, const struct listed_deadlines *loan,
-                                   const char *reference)
+/* Adds the to-do item for requesting a refund of the court fee; a court refunds only on request,
+ * and needs an account number. No item is added after the refund's deadline, which has its own
+ * item. A judgment alone adds none either, because it does not show that a refund is due. */
+static enum gz_err add_fee_refund_todo(struct todo_list *l, const struct loan_deadlines_view *loan,
+                                       const char *reference)
 {
-    const struct fee_status *fee = &listed_loan_suit_figures(loan, reference)->fee;
+    const struct court_fee_status *fee = &find_suit_figures_in_loan(loan, reference)->fee;
     if (days_since_1970_or_zero(l->today) > days_since_1970_or_zero(fee->refund_by)) return GZ_OK;
-    const struct day_task   t = {DAY_REFUND, .since = fee->refund_from};
-    struct deadline         row = deadline_blank;
-    struct deadline_context r = {.loan = loan, .row = &row, .duty = todo_of_pending_task(&t)};
+    const struct daily_todo_group t = {DAY_REFUND, .waiting_since = fee->refund_from};
+    struct deadline               row = deadline_blank;
+    struct deadline_todo_context  r = {.loan = loan, .row = &row, .todo = todo_of_pending_task(&t)};
     row.suit = reference;
-    r.duty.loan_id = loan->loan_id;
+    r.todo.loan_id = loan->loan_id;
     find_suit_of_deadline(l, &r);
     const int64_t refund = todo_set_fee_refund_amount(&r);
-    if (refund == 0 || (refund < 0 && fee->cause == REFUND_JUDGMENT && fee->surplus == 0))
+    if (refund == 0 ||
+        (refund < 0 && fee->cause == REFUND_JUDGMENT && fee->unrefunded_overpayment == 0))
         return GZ_OK;
-    TRY(todo_list_store_text(l, refund_wording[fee->cause].says, &r.duty.text.where));
+    TRY(todo_list_store_text(l, refund_wording[fee->cause].description, &r.todo.text.details));
     return store_deadline_todo(l, &r);
 }
 
-static enum gz_err add_instalment(struct todo_list *l, const struct listed_deadlines *loan,
-                                  const struct history_suit *suit, struct dated_sum open)
+static enum gz_err add_instalment_todo(struct todo_list *l, const struct loan_deadlines_view *loan,
+                                       const struct suit_in_history *suit, struct dated_sum unpaid)
 {
     const struct operative_part *part = suit->part;
-    const int64_t                days = open.day - date_to_days(l->today);
-    if (days < 0 || days > INSTALMENT_NOTICE_DAYS || open.amount == 0) return GZ_OK;
-    const struct deadline_wording words = {
-        "instalment", "调解书分期付款", .todo = "提醒对方按期付款，并核对到账",
-        .loss = part->terms.is_accelerated ? "其余各期一并到期，可申请执行" : "可就该期申请执行"};
-    struct deadline         row = deadline_blank;
-    struct deadline_context r = {.loan = loan, .row = &row};
-    row.words = &words;
+    const int64_t                days = unpaid.day - date_to_days(l->today);
+    if (days < 0 || days > INSTALMENT_NOTICE_DAYS || unpaid.amount == 0) return GZ_OK;
+    const struct deadline_wording wording = {
+        "instalment", "调解书分期付款", .required_action = "提醒对方按期付款，并核对到账",
+        .consequence =
+            part->terms.is_accelerated ? "其余各期一并到期，可申请执行" : "可就该期申请执行"};
+    struct deadline              row = deadline_blank;
+    struct deadline_todo_context r = {.loan = loan, .row = &row};
+    row.wording = &wording;
     row.suit = suit->reference;
-    row.last = row.latest = date_of_days(open.day);
+    row.last = row.latest = date_of_days(unpaid.day);
     row.level = DEADLINE_YELLOW;
-    r.duty = todo_of_deadline(l, &r);
-    todo_set_amount(&r.duty, money_of_fen(open.amount), "本期应还");
-    r.duty.way = todo_step_named(NEXT_INSTALMENT);
+    r.todo = todo_of_deadline(l, &r);
+    todo_set_amount(&r.todo, money_of_fen(unpaid.amount), "本期应还");
+    r.todo.next_step = todo_next_step_by_id(NEXT_INSTALMENT);
     find_suit_of_deadline(l, &r);
     TRY(store_deadline_todo(l, &r));
     return todo_list_store_text(l, suit->reference,
@@ -498,8 +521,8 @@ static enum gz_err add_instalment(struct todo_list *l, const struct listed_deadl
 /* Adds a to-do item for each unpaid instalment of a court settlement (调解书) until its due date;
  * after that, the task of applying for enforcement covers the instalment. None is added once a
  * missed instalment has made them all due. */
-static enum gz_err add_instalments(struct todo_list *l, const struct listed_deadlines *loan,
-                                   const struct history_suit *suit)
+static enum gz_err add_instalment_todos(struct todo_list *l, const struct loan_deadlines_view *loan,
+                                        const struct suit_in_history *suit)
 {
     const bool is_in_force = suit->enforce_from.year != 0;
     if (suit->part == NULL || (!is_in_force && suit->effect_due_on.year == 0)) return GZ_OK;
@@ -510,114 +533,124 @@ static enum gz_err add_instalments(struct todo_list *l, const struct listed_dead
     struct instalment_status          each[OWED_INSTALMENTS_MAX];
     (void)judgment_instalment_status(loan->history, suit->part, each);
     for (size_t i = 0; i < terms->instalments_n; i++)
-        TRY(add_instalment(l, loan, suit,
-                           (struct dated_sum){terms->instalments[i].day, each[i].left}));
+        TRY(add_instalment_todo(l, loan, suit,
+                                (struct dated_sum){terms->instalments[i].day, each[i].unpaid}));
     return GZ_OK;
 }
 
-enum gz_err todo_list_add_deadlines(void *list, const struct listed_deadlines *loan)
+enum gz_err todo_list_add_deadlines(void *list, const struct loan_deadlines_view *loan)
 {
-    struct todo_list         *l = list;
-    DEFER(free_owned) size_t *places = calloc(loan->rows.n + 1, sizeof *places);
+    struct todo_list              *l = list;
+    DEFER(free_pointer_at) size_t *places = calloc(loan->todo_rows.n + 1, sizeof *places);
     if (places == NULL) return GZ_MEMORY;
     sort_suits_by_loan(l);
-    POOL_EACH(row, loan->rows)
-        TRY(add_deadline_todo(l, &(struct deadline_context){.loan = loan, .row = row}, places));
-    POOL_EACH(row, loan->ahead)
-        TRY(add_distant_deadline(l, &(struct deadline_context){.loan = loan, .row = row}));
+    POOL_EACH(row, loan->todo_rows)
+        TRY(add_deadline_todo(l, &(struct deadline_todo_context){.loan = loan, .row = row},
+                              places));
+    POOL_EACH(row, loan->calendar_rows)
+        TRY(add_distant_deadline_to_calendar(
+            l, &(struct deadline_todo_context){.loan = loan, .row = row}));
     POOL_EACH(suit, loan->history->suits) {
-        const char           *reference = suit->reference;
-        const struct day_task end = {DAY_END_UNKNOWN, .since = suit->course.concluded_on};
-        const struct day_task unserved = {DAY_UNSERVED, .since = suit->course.unserved_on};
-        if (suit->is_end_unknown) TRY(add_docket_task(l, loan, reference, end));
-        if (unserved.since.year != 0) TRY(add_docket_task(l, loan, reference, unserved));
-        TRY(add_judgment_tasks(l, loan, suit));
-        TRY(add_instalments(l, loan, suit));
-        TRY(add_refund_task(l, loan, reference));
+        const char                   *reference = suit->reference;
+        const struct daily_todo_group end = {DAY_END_UNKNOWN,
+                                             .waiting_since = suit->course.concluded_on};
+        const struct daily_todo_group unserved = {DAY_UNSERVED,
+                                                  .waiting_since = suit->course.unserved_on};
+        if (suit->is_end_unknown) TRY(add_docket_task_todo(l, loan, reference, end));
+        if (unserved.waiting_since.year != 0)
+            TRY(add_docket_task_todo(l, loan, reference, unserved));
+        TRY(add_judgment_task_todos(l, loan, suit));
+        TRY(add_instalment_todos(l, loan, suit));
+        TRY(add_fee_refund_todo(l, loan, reference));
     }
-    POOL_EACH(check, loan->history->checks) TRY(add_check(l, loan, check));
-    const struct day_task unclear = {DAY_PARTY_UNCLEAR, .since = loan->history->unclear_on};
-    if (unclear.since.year != 0) TRY(add_docket_task(l, loan, "", unclear));
-    return add_sale_or_write_off_review(l, loan);
+    POOL_EACH(check, loan->history->checks) TRY(add_discrepancy_todo(l, loan, check));
+    const struct daily_todo_group unclear = {DAY_PARTY_UNCLEAR,
+                                             .waiting_since = loan->history->unclear_on};
+    if (unclear.waiting_since.year != 0) TRY(add_docket_task_todo(l, loan, "", unclear));
+    return add_sale_or_write_off_review_todo(l, loan);
 }
 
-/* --- sorting ---------------------------------------------------------------------------------- */
+/* --- sorting the to-do list for display ------------------------------------------------------- */
 
 enum { RANKS = 6 };
 
-/* Orders to-do items by group, then tasks before deadlines, then the most urgent (red) first, then
- * by date. Items due today come before overdue ones, which may be too many to display. */
-static int compare_todo_display_rank(const struct todo *a, const struct todo *b, struct date today)
+/* Compares to-do items for display. The order is by group; then tasks before deadlines; then the
+ * most urgent (red) first; then by date. Items due today come before overdue ones, because those
+ * may be too many to display. */
+static int compare_todo_display_rank(const struct todo_item *a, const struct todo_item *b,
+                                     struct date today)
 {
-    const struct todo *const both[] = {a, b};
-    int64_t                  rank[2][RANKS];
+    const struct todo_item *const both[] = {a, b};
+    int64_t                       rank[2][RANKS];
     for (size_t i = 0; i < 2; i++) {
-        const struct todo *d = both[i];
-        const int64_t      day = d->on.year * 10000 + d->on.month * 100 + d->on.day;
-        const bool         is_today = memcmp(&d->on, &today, sizeof today) == 0;
-        const int64_t own[RANKS] = {d->group, !d->is_waiting, d->urgency != TODO_RED, !is_today,
-                                    day,      d->task};
+        const struct todo_item *d = both[i];
+        const int64_t day = d->due_on.year * 10000 + d->due_on.month * 100 + d->due_on.day;
+        const bool    is_today = memcmp(&d->due_on, &today, sizeof today) == 0;
+        const int64_t own[RANKS] = {
+            d->group, !d->is_pending_task, d->urgency != TODO_RED, !is_today, day, d->task};
         memcpy(rank[i], own, sizeof own);
     }
     for (size_t i = 0; i < RANKS; i++)
         if (rank[0][i] != rank[1][i]) return rank[0][i] < rank[1][i] ? -1 : 1;
     const int order = strcmp(a->code, b->code);
-    return order != 0 ? order : strcmp(a->way->key, b->way->key);
+    return order != 0 ? order : strcmp(a->next_step->key, b->next_step->key);
 }
 
-bool todos_share_row(const struct todo *a, const struct todo *b)
+bool todos_share_display_row(const struct todo_item *a, const struct todo_item *b)
 {
-    return compare_todo_display_rank(a, b, a->on) == 0;
+    return compare_todo_display_rank(a, b, a->due_on) == 0;
 }
 
 static int compare_todos(const void *x, const void *y, void *list)
 {
     const struct todo_list *l = list;
-    const struct todo      *a = x, *b = y;
+    const struct todo_item *a = x, *b = y;
     int                     order = compare_todo_display_rank(a, b, l->today);
     if (order == 0)
-        order = strcmp(todo_list_text_at(l, a->text.hour), todo_list_text_at(l, b->text.hour));
+        order = strcmp(todo_list_text_at(l, a->text.time_of_day),
+                       todo_list_text_at(l, b->text.time_of_day));
     return order != 0 ? order : (a->loan_id > b->loan_id) - (a->loan_id < b->loan_id);
 }
 
-void todo_list_filter(struct todo_list *l, bool (*is_kept)(const void *ctx, const struct todo *d),
-                      const void       *ctx)
+void todo_list_filter(struct todo_list *l,
+                      bool (*is_kept)(const void *ctx, const struct todo_item *d), const void *ctx)
 {
     size_t kept = 0;
     for (size_t i = 0; i < todo_list_size(l); i++)
         if (is_kept(ctx, todo_list_at(l, i))) *todo_list_at(l, kept++) = *todo_list_at(l, i);
-    l->duties.n = kept * sizeof(struct todo);
+    l->items.n = kept * sizeof(struct todo_item);
 }
 
-static bool has_next_step(const void *ctx, const struct todo *d)
+static bool has_next_step(const void *ctx, const struct todo_item *d)
 {
     (void)ctx;
-    return d->way != NULL;
+    return d->next_step != NULL;
 }
 
-/* Removes the tasks that a deadline row already shows. A remaining task for a fee or a supplement
- * gets its due date, because no row shows that date yet. */
+/* Removes each task that the to-do item of a deadline already shows. If a task of paying the court
+ * fee or of correcting the filing remains, it gets its due date, because no other item shows that
+ * date. */
 static void drop_tasks_shown_by_deadlines(struct todo_list *l)
 {
     struct suit_todo_state *works;
-    for (size_t i = todo_list_suits(l, &works); i-- > 0;)
+    for (size_t i = todo_list_get_suit_states(l, &works); i-- > 0;)
         for (int k = 0; k < __builtin_popcountll(works[i].tasks); k++) {
-            struct todo *d = todo_list_at(l, works[i].first_todo + (size_t)k);
-            if ((works[i].told & DAY_BIT(d->task)) != 0) d->way = NULL;
+            struct todo_item *d = todo_list_at(l, works[i].first_todo + (size_t)k);
+            if ((works[i].tasks_shown_by_deadline & DAY_BIT(d->task)) != 0) d->next_step = NULL;
             if (d->task == DAY_FEE || d->task == DAY_SUPPLEMENT)
-                d->on = day_task_of_suit(&works[i].state, d->task).due;
+                d->due_on = daily_todo_make_for_suit(&works[i].task_facts, d->task).due;
         }
     todo_list_filter(l, has_next_step, NULL);
 }
 
-enum gz_err todo_list_add_task(struct todo_list *l, const struct day_task *t)
+enum gz_err todo_list_add_task(struct todo_list *l, const struct daily_todo_group *t)
 {
-    struct todo d = todo_of_pending_task(t);
-    size_t      at = todo_list_size(l);
-    if (t->n == 0) return GZ_OK;
-    d.is_shared = d.is_mine = true;
-    d.text.who = l->texts.n;
-    TRY(buf_addf(&l->texts, "%zu %s", t->n, day_task_title(t->kind)));
+    struct todo_item d = todo_of_pending_task(t);
+    size_t           at = todo_list_size(l);
+    if (t->tasks_n == 0) return GZ_OK;
+    d.is_for_whole_role = d.is_mine = true;
+    d.text.party = l->texts.n;
+    TRY(buf_addf(&l->texts, "%zu %s", t->tasks_n, daily_todo_title(t->kind)));
     TRY(buf_add_byte(&l->texts, 0));
     TRY(todo_list_add(l, &d));
     for (; at > 0 && compare_todo_display_rank(todo_list_at(l, at - 1), &d, l->today) > 0; at--)
@@ -626,77 +659,81 @@ enum gz_err todo_list_add_task(struct todo_list *l, const struct day_task *t)
     return GZ_OK;
 }
 
-static enum gz_err sum_loans_ready_to_sue(const struct todo_list      *l,
-                                          struct suable_loans_summary *out)
+static enum gz_err sum_loans_ready_to_sue(const struct todo_list            *l,
+                                          struct loans_ready_to_sue_summary *out)
 {
-    const struct unsued_loan *loans = (const void *)l->unsued.p;
-    for (size_t i = 0; i < l->unsued.n / sizeof *loans; i++) {
-        const struct date ends = loans[i].first_end;
-        if (!loans[i].is_ready) continue;
-        out->n++;
+    const struct unsued_loan *loans = (const void *)l->unsued_loans.p;
+    for (size_t i = 0; i < l->unsued_loans.n / sizeof *loans; i++) {
+        const struct date ends = loans[i].first_expiry_on;
+        if (!loans[i].is_ready_to_sue) continue;
+        out->loans_n++;
         TRY(money_add(out->total, loans[i].total, &out->total));
-        if (ends.year != 0 &&
-            (out->first_end.year == 0 || date_to_days(ends) < date_to_days(out->first_end)))
-            out->first_end = ends;
+        if (ends.year != 0 && (out->earliest_right_expiry.year == 0 ||
+                               date_to_days(ends) < date_to_days(out->earliest_right_expiry)))
+            out->earliest_right_expiry = ends;
     }
     return GZ_OK;
 }
 
 enum gz_err todo_list_sort_and_finish(struct todo_list *l)
 {
-    struct suable_loans_summary rest = {0};
+    struct loans_ready_to_sue_summary rest = {0};
     drop_tasks_shown_by_deadlines(l);
-    if (l->duties.n > 0)
-        qsort_r(l->duties.p, todo_list_size(l), sizeof(struct todo), compare_todos, l);
-    if (account_may(l->who, ACT_SUIT_DRAFT)) TRY(sum_loans_ready_to_sue(l, &rest));
+    if (l->items.n > 0)
+        qsort_r(l->items.p, todo_list_size(l), sizeof(struct todo_item), compare_todos, l);
+    if (account_role_allows(l->viewer, ACT_SUIT_DRAFT)) TRY(sum_loans_ready_to_sue(l, &rest));
     return todo_list_add_task(
-        l, &(struct day_task){.kind = DAY_SUE, .n = rest.n, .amount = rest.total});
+        l,
+        &(struct daily_todo_group){.kind = DAY_SUE, .tasks_n = rest.loans_n, .amount = rest.total});
 }
 
-/* Sets the amount of each suit task to today's debt, because the sum claimed is out of date by
- * then. Tasks about a suit's documents keep the sum claimed, and a fee's task keeps the fee. */
-static void set_suit_debts(struct todo_list *l, struct deadline_cache *days)
+/* Makes each of a suit's tasks show today's debt, because the sum claimed in the suit is outdated
+ * by now. Two exceptions: tasks about the suit's documents show the sum claimed, and the task of
+ * paying the court fee shows the fee. */
+static void set_todo_amounts_to_current_debt(struct todo_list *l, struct deadline_cache *deadlines)
 {
     const uint64_t own_sum = DAY_BIT(DAY_FEE) | DAY_BIT(DAY_APPROVE) | DAY_BIT(DAY_HAND_IN) |
                              DAY_BIT(DAY_REDRAFT) | DAY_BIT(DAY_REVISE) | DAY_BIT(DAY_COMPLETE);
     struct suit_todo_state *works;
-    for (size_t i = todo_list_suits(l, &works); i-- > 0;)
+    for (size_t i = todo_list_get_suit_states(l, &works); i-- > 0;)
         for (int k = 0; k < __builtin_popcountll(works[i].tasks); k++) {
-            struct todo *d = todo_list_at(l, works[i].first_todo + (size_t)k);
+            struct todo_item *d = todo_list_at(l, works[i].first_todo + (size_t)k);
             if ((own_sum & DAY_BIT(d->task)) == 0)
-                todo_set_amount(d, deadline_cache_loan_debt(days, l->today, d->loan_id).sum,
+                todo_set_amount(d, deadline_cache_loan_debt(deadlines, l->today, d->loan_id).sum,
                                 TODO_DEBT_LABEL);
         }
 }
 
 enum gz_err todo_list_read(struct todo_list *l, struct suit_list_cache *suits,
-                           struct deadline_cache *days, const struct permission_request *who)
+                           struct deadline_cache *deadlines, const struct permission_request *who)
 {
     TRY(todo_list_begin(l));
-    TRY(hearing_list_read(&l->hearings, days, l->today));
-    TRY(suit_list_cache_unsued_loans(suits, who, &l->unsued));
-    TRY(sum_loans_ready_to_sue(l, &l->ready));
-    TRY(suit_list_cache_each(suits, who, &(struct list_cache_cursor){0}, todo_list_add_suit, l));
-    TRY(deadline_cache_each(days, who, l->today, todo_list_add_deadlines, l));
-    set_suit_debts(l, days);
-    TRY(todo_list_add_settlements(l, days, who));
+    TRY(hearing_list_read(&l->hearings, deadlines, l->today));
+    TRY(suit_list_cache_unsued_loans(suits, who, &l->unsued_loans));
+    TRY(sum_loans_ready_to_sue(l, &l->suable_summary));
+    TRY(suit_list_cache_each(suits, who, &(struct list_cache_cursor){0}, todo_list_add_suit_tasks,
+                             l));
+    TRY(deadline_cache_each(deadlines, who, l->today, todo_list_add_deadlines, l));
+    set_todo_amounts_to_current_debt(l, deadlines);
+    TRY(todo_list_add_settlements(l, deadlines, who));
     TRY(todo_list_sort_and_finish(l));
-    return todo_list_add_procedures(l, who);
+    return todo_list_add_compliance_items(l, who);
 }
 
-enum gz_err todo_list_read_procedures(struct todo_list *l, const struct permission_request *who)
+enum gz_err todo_list_read_compliance_only(struct todo_list                *l,
+                                           const struct permission_request *who)
 {
     TRY(buf_add_byte(&l->texts, 0));
-    return todo_list_add_procedures(l, who);
+    return todo_list_add_compliance_items(l, who);
 }
 
 size_t todo_list_count_due(const struct todo_list *l, bool of_everybody)
 {
     size_t n = 0;
     for (size_t i = 0; i < todo_list_size(l); i++) {
-        const struct todo *d = todo_list_at(l, i);
+        const struct todo_item *d = todo_list_at(l, i);
         n += (todo_has_due_date(d) || d->group == TODOS_PROCEDURE) &&
-             (of_everybody || d->is_mine) && date_to_days(d->on) <= date_to_days(l->today);
+             (of_everybody || d->is_mine) && date_to_days(d->due_on) <= date_to_days(l->today);
     }
     return n;
 }

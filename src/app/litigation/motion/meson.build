@@ -1,11 +1,11 @@
 app_sources += files(
-  'motion.c',
-  'motion_counter.c',
+  'stored_motion.c',
+  'motion_filed_in_person.c',
   'motion_draft.c',
   'motion_filing.c',
-  'motion_kind.c',
+  'motion_kind_dispatch.c',
   'motion_review.c',
-  'motion_seals.c',
-  'motion_transition.c',
+  'motion_official_seals.c',
+  'motion_state_transition.c',
 )
 subdir('kinds')

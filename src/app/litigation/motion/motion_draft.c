@@ -2,12 +2,12 @@
 #include <string.h>
 
 #include "app/litigation/filing/unknown_court_filings.h"
-#include "app/litigation/motion/motion_transition.h"
+#include "app/litigation/motion/motion_state_transition.h"
 #include "base/refusal.h"
 #include "base/text.h"
 #include "host/host.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 
 /* Allows only one open motion per kind, because two would give the same numbers to their evidence
  * or assets. */
@@ -17,7 +17,7 @@ static enum gz_err check_no_open_motion(const struct motion_action_context *w,
     DEFER(buf_fini) struct buf list = {0};
     const struct motion_head  *heads;
     TRY(motion_heads_of_suit(w->l->db, w->suit->id, &list));
-    const size_t n = motion_heads_as_array(&list, &heads);
+    const size_t n = motion_summaries_as_array(&list, &heads);
     if (n >= MOTIONS_MAX)
         return refuse(w->why, GZ_LIMIT, "本案申请数量超过上限：请另行起草，到法院窗口提交");
     for (size_t i = 0; i < n; i++) {
@@ -29,10 +29,12 @@ static enum gz_err check_no_open_motion(const struct motion_action_context *w,
     return GZ_OK;
 }
 
-/* Starts a motion under the first number that no motion and no filing has; after a restore, a
- * filing may lack its motion. The number is chosen before the check for open motions, so that two
- * concurrent drafts get the same number and one is refused. */
-static enum gz_err begin_motion(struct motion_action_context *w, enum motion_kind kind)
+/* Gives a new motion the first reference (SUIT-M1, SUIT-M2, ...) that no motion or filing uses.
+ * Filings are checked too, because a database restore can leave one without its motion. The
+ * reference is chosen before checking for open motions, so that two concurrent drafts collide and
+ * one is refused. */
+static enum gz_err start_motion_with_free_reference(struct motion_action_context *w,
+                                                    enum motion_kind              kind)
 {
     struct motion_row *r = &w->motion.row;
     size_t             number = 0;
@@ -51,25 +53,25 @@ static enum gz_err begin_motion(struct motion_action_context *w, enum motion_kin
     r->suit_id = w->suit->id;
     (void)snprintf(r->kind, sizeof r->kind, "%s", motion_kind_code(kind));
     w->motion.kind = kind;
-    w->motion.story = json_array();
+    w->motion.history = json_array();
     return GZ_OK;
 }
 
-/* Returns the answers that differ from the form's defaults. The others follow the defaults again in
- * the next draft. */
+/* Returns the form answers that differ from the form's defaults. Only these are stored, so that the
+ * other fields get fresh defaults in the next draft. */
 static json_t *non_default_answers(const json_t *form, const json_t *answers)
 {
     json_t *own = json_object();
     JSON_EACH(field, json_object_get(form, "fields")) {
         const char *key = json_member_str(field, "key");
-        json_t     *said = json_object_get(answers, key);
-        if (json_is_string(said) && !json_member_is(field, "known", json_string_value(said)))
-            json_object_set(own, key, said);
+        json_t     *answer = json_object_get(answers, key);
+        if (json_is_string(answer) && !json_member_is(field, "known", json_string_value(answer)))
+            json_object_set(own, key, answer);
     }
     return own;
 }
 
-static enum gz_err collect_drafted_paper(void *list, const struct motion_paper *p)
+static enum gz_err add_document_hash_to_list(void *list, const struct motion_document_pdf *p)
 {
     const struct hash digest = hash_of(SUITE_GM, p->pdf);
     char              hex[2 * HASH_SIZE + 1];
@@ -86,27 +88,29 @@ static enum gz_err compose_motion(struct motion_action_context *w, const json_t 
     DEFER(json_unref) json_t                               *papers = json_array();
     struct motion                                          *m = &w->motion;
     TRY(motion_snapshot_read(w, &basis));
-    TRY(motion_form(&basis.suit, m->kind, &form, w->why));
+    TRY(motion_build_form(&basis.suit, m->kind, &form, w->why));
     TRY(motion_compose(&basis.suit, m->kind, answers, &text, w->why));
-    TRY(motion_papers_each(w->l, text, collect_drafted_paper, papers));
+    TRY(motion_render_each_document(w->l, text, add_document_hash_to_list, papers));
     json_decref(m->drafted);
     m->drafted = json_pack("{s:O, s:o, s:I, s:s, s:O}", "text", text, "answers",
-                           non_default_answers(form, answers), "seen_seq", (json_int_t)basis.seq,
-                           "borrower", basis.history->borrower, "papers", papers);
+                           non_default_answers(form, answers), "seen_seq",
+                           (json_int_t)basis.newest_record_seq, "borrower", basis.history->borrower,
+                           "papers", papers);
     m->text = json_object_get(m->drafted, "text");
     return m->drafted == NULL ? GZ_MEMORY : motion_encrypt_text(w->l, w->suit, m);
 }
 
-enum gz_err motion_draft(struct motion_action_context *w, enum motion_kind kind,
-                         const json_t *answers)
+enum gz_err motion_create_or_update_draft(struct motion_action_context *w, enum motion_kind kind,
+                                          const json_t *answers)
 {
     struct motion_row             *r = &w->motion.row;
-    const struct motion_transition turn = {"drafted", MOTION_DRAFT, .ends_filing = true};
-    TRY(wait_for_court_list_sync(w->l, w->why));
-    TRY(r->id == 0 ? begin_motion(w, kind) : motion_check_action(w, MOTION_ACTION_DRAFT));
+    const struct motion_transition transition = {"drafted", MOTION_DRAFT, .abandons_filing = true};
+    TRY(wait_for_court_filing_list_sync(w->l, w->why));
+    TRY(r->id == 0 ? start_motion_with_free_reference(w, kind)
+                   : motion_check_action(w, MOTION_ACTION_DRAFT));
     TRY(compose_motion(w, answers));
     r->version++;
     r->drafted_by = w->by->id;
     r->drafted_ms = time_to_ms(clock_now());
-    return motion_transition_commit(w, &turn);
+    return motion_transition_commit(w, &transition);
 }

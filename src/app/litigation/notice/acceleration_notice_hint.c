@@ -1,6 +1,6 @@
 #include "app/litigation/notice/acceleration_notice_hint.h"
 
-#include "base/date_text.h"
+#include "base/chinese_date.h"
 #include "base/wiped_buf.h"
 #include "litigation/suit_field_schema.h"
 
@@ -10,25 +10,26 @@ enum gz_err acceleration_notice_hint_make(const struct loan_facts *f, const json
                                           struct date today, struct acceleration_notice_hint *out)
 {
     DEFER(loan_claim_fini) struct loan_claim next = {0};
-    DEFER(wiped_buf_fini) struct buf         says = {0}, others = {0};
-    const struct loan_calc_result           *a = &next.counted;
+    DEFER(wiped_buf_fini) struct buf         message = {0}, others = {0};
+    const struct loan_calc_result           *a = &next.calculation;
     int32_t                                  delivered = 0;
     TRY(loan_claim_calculate(f, terms, date_of_days(date_to_days(today) + 1), &next));
     for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++) {
-        if (n->call != NULL && n->called_on > delivered) delivered = n->called_on;
-        if (n->call != NULL || !n->is_sued || n->moved_maturity <= date_to_days(today)) continue;
+        if (n->acceleration != NULL && n->accelerated_on > delivered) delivered = n->accelerated_on;
+        if (n->acceleration != NULL || !n->is_sued || n->moved_maturity <= date_to_days(today))
+            continue;
         TRY(buf_add_str(&others, others.n > 0 ? "、" : "，但不包括借据"));
         TRY(buf_add(&others, n->no));
     }
     const bool is_waiting = others.n == 0 && delivered == date_to_days(today);
     *out = (struct acceleration_notice_hint){0};
     if (delivered == 0 || (others.n == 0 && !is_waiting)) return GZ_OK;
-    TRY(buf_add_str(&says, "提前到期通知已于"));
-    TRY(date_append_in_chinese(date_of_days(delivered), &says));
-    TRY(buf_add_str(&says, "送达"));
-    TRY(buf_add(&says, buf_bytes(&others)));
-    TRY(buf_add_str(&says, is_waiting ? "，明天可以起草。" : "：请另行通知，送达后再起草。"));
-    *out =
-        (struct acceleration_notice_hint){json_stringn((const char *)says.p, says.n), is_waiting};
-    return out->says == NULL ? GZ_MEMORY : GZ_OK;
+    TRY(buf_add_str(&message, "提前到期通知已于"));
+    TRY(date_append_in_chinese(date_of_days(delivered), &message));
+    TRY(buf_add_str(&message, "送达"));
+    TRY(buf_add(&message, buf_bytes(&others)));
+    TRY(buf_add_str(&message, is_waiting ? "，明天可以起草。" : "：请另行通知，送达后再起草。"));
+    *out = (struct acceleration_notice_hint){json_stringn((const char *)message.p, message.n),
+                                             is_waiting};
+    return out->message == NULL ? GZ_MEMORY : GZ_OK;
 }

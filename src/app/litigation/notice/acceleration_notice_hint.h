@@ -1,11 +1,11 @@
 /* Explains to staff why principal is not due although a notice of acceleration (提前到期通知) has
  * been delivered. */
 #pragma once
-#include "app/loan/loan_claim.h"
+#include "app/loan/loan_claim_calculation.h"
 
 struct acceleration_notice_hint {
-    json_t *says;       /* the message, a new reference; NULL if there is nothing to explain */
-    bool    is_waiting; /* the notice arrived today and covers all notes, so no other is needed */
+    json_t *message; /* the message, a new reference; NULL if there is nothing to explain */
+    bool    takes_effect_tomorrow; /* the notice arrived today and covers all loan notes */
 };
 /* Builds the message that tells staff why a delivered notice of acceleration has not made all
  * principal due. `terms` holds the lender's interest settings, or is NULL. */

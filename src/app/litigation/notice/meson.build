@@ -1,10 +1,10 @@
 app_sources += files(
   'acceleration_notice_hint.c',
-  'stored_letters.c',
-  'letter_delivery.c',
-  'letter_effect.c',
-  'letter_text.c',
+  'stored_debtor_letters.c',
+  'debtor_letter_delivery_state.c',
+  'letter_deadline_effect.c',
+  'compose_debtor_letter.c',
   'remind_customers.c',
-  'send_letter.c',
-  'write_letters.c',
+  'record_debtor_letter_delivery.c',
+  'draft_debtor_letters.c',
 )

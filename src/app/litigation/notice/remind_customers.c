@@ -3,36 +3,37 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "app/litigation/filing/party_payment.h"
+#include "app/litigation/filing/payment_instructions.h"
 #include "app/litigation/settings/suit_settings.h"
-#include "app/litigation/settlement/settlement_plan.h"
-#include "app/loan/second_borrower.h"
+#include "app/litigation/settlement/settlement_repayment_plan.h"
+#include "app/loan/conflicting_borrowers.h"
 #include "app/loan/customer_loan_summary.h"
-#include "app/loan/party_kind.h"
-#include "app/loan/record_party.h"
+#include "app/loan/party_classification.h"
+#include "app/loan/party_named_in_record.h"
 #include "app/record/lookup_hash.h"
 #include "base/beijing.h"
 #include "litigation/suit_field_schema.h"
 #include "store/evidence/joined_matter.h"
 #include "store/evidence/matter.h"
 #include "store/evidence/search.h"
-#include "store/litigation/suit.h"
+#include "store/litigation/suit_table.h"
 
-enum { REMIND_DAYS = 3, SERVICE_NEWS_DAYS = 15, SETTLEMENT_NEWS_DAYS = 7 };
+enum { REMIND_DAYS = 3, SERVICE_NOTIFY_DAYS = 15, SETTLEMENT_NOTIFY_DAYS = 7 };
 
-struct queued_reminder_search {
+struct due_reminder_search {
     const struct customer_message *wanted;
     bool                           is_found;
 };
 
-struct reminded_person {
-    const struct litigation       *l;
-    /* If not NULL, reminders are not queued but only compared with the message searched for. */
-    struct queued_reminder_search *search;
-    const struct loan_facts       *facts;
-    struct loan_person             me;
-    struct time                    now;
-    struct date                    today;
+struct person_to_remind {
+    const struct litigation_context *l;
+    /* If not NULL, nothing is queued. Each due reminder is instead compared with search->wanted, to
+     * find out whether that queued message is still due. */
+    struct due_reminder_search      *search;
+    const struct loan_facts         *facts;
+    struct person_role_in_loan       person;
+    struct time                      now;
+    struct date                      today;
 
     /* The loan's history, or NULL if calculating it failed with history_error. */
     const struct loan_history *history;
@@ -41,220 +42,242 @@ struct reminded_person {
 
 struct pending_reminder {
     enum customer_message_kind kind;
-    const char                *page, *id; /* The link is /phone/PAGE/ID. */
+    /* The reminder links to the customer app's URL /phone/PAGE/ID. */
+    const char                *page, *id;
     /* The last day on which the reminder may be sent; year 0 if there is nothing to send. */
-    struct date                last;
-    /* Tells apart settlement offers whose reminders expire on one day. */
-    int64_t                    number;
+    struct date                last_day;
+    /* Distinguishes reminders about different settlement offers that have the same last day. */
+    int64_t                    offer_number;
 };
 
-static enum gz_err queue_message(const struct reminded_person *p, struct pending_reminder o)
+static enum gz_err queue_customer_reminder(const struct person_to_remind *p,
+                                           struct pending_reminder        reminder)
 {
-    if (o.last.year == 0 || date_to_days(o.last) < date_to_days(p->today)) return GZ_OK;
+    if (reminder.last_day.year == 0 || date_to_days(reminder.last_day) < date_to_days(p->today))
+        return GZ_OK;
     char                    day[DATE_TEXT_SIZE];
-    struct customer_message m = {.kind = o.kind,
-                                 .made_s = p->now.s,
-                                 .until_s =
-                                     beijing_midnight(date_of_days(date_to_days(o.last) + 1)).s};
-    lookup_hash_person(p->l->bank, p->me.id_number, m.person);
-    (void)snprintf(m.link, sizeof m.link, "/phone/%s/%s", o.page, o.id);
-    (void)snprintf(m.once, sizeof m.once, "%s %s %lld", o.id, date_encode(o.last, day),
-                   (long long)o.number);
+    struct customer_message m = {
+        .kind = reminder.kind,
+        .created_s = p->now.s,
+        .expires_s = beijing_midnight(date_of_days(date_to_days(reminder.last_day) + 1)).s};
+    lookup_hash_person(p->l->bank, p->person.id_number, m.person_hash);
+    (void)snprintf(m.link, sizeof m.link, "/phone/%s/%s", reminder.page, reminder.id);
+    (void)snprintf(m.dedup_key, sizeof m.dedup_key, "%s %s %lld", reminder.id,
+                   date_encode(reminder.last_day, day), (long long)reminder.offer_number);
     if (p->search != NULL) {
         const struct customer_message *wanted = p->search->wanted;
-        p->search->is_found |= wanted->kind == m.kind && strcmp(wanted->once, m.once) == 0 &&
-                               memcmp(wanted->person, m.person, sizeof m.person) == 0;
+        p->search->is_found |=
+            wanted->kind == m.kind && strcmp(wanted->dedup_key, m.dedup_key) == 0 &&
+            memcmp(wanted->person_hash, m.person_hash, sizeof m.person_hash) == 0;
         return GZ_OK;
     }
     DB_BEGIN(p->l->db);
-    TRY(customer_message_put(p->l->db, &m));
+    TRY(customer_message_insert(p->l->db, &m));
     return db_commit(p->l->db);
 }
 
-static enum gz_err remind_of_deadline(const struct reminded_person *p,
-                                      enum customer_message_kind kind, const char *page,
-                                      const char *id, struct date day)
+static enum gz_err remind_customer_of_deadline(const struct person_to_remind *p,
+                                               enum customer_message_kind     kind,
+                                               const char *page_path, const char *page_item_id,
+                                               struct date day)
 {
     if (day.year == 0 || date_to_days(day) - date_to_days(p->today) > REMIND_DAYS) return GZ_OK;
-    return queue_message(p, (struct pending_reminder){kind, page, id, day, 0});
+    return queue_customer_reminder(
+        p, (struct pending_reminder){kind, page_path, page_item_id, day, 0});
 }
 
-static enum gz_err remind_of_suit(const struct reminded_person *p, const struct served_suit *s)
+static enum gz_err remind_customer_of_suit(const struct person_to_remind         *p,
+                                           const struct suit_served_on_defendant *s)
 {
-    const struct party_status *at = &s->standing;
-    const struct date news_until = date_of_days(date_to_days(at->served_on) + SERVICE_NEWS_DAYS);
+    const struct defendant_case_status *at = &s->party_status;
+    const struct date                   notify_until =
+        date_of_days(date_to_days(at->served_on) + SERVICE_NOTIFY_DAYS);
     if (at->may_answer) {
-        TRY(queue_message(
-            p, (struct pending_reminder){MESSAGE_SERVED, "suits", s->reference, news_until, 0}));
-        TRY(remind_of_deadline(p, MESSAGE_ANSWER_DUE, "suits", s->reference, at->answer_by.date));
+        TRY(queue_customer_reminder(p, (struct pending_reminder){MESSAGE_SUIT_SERVED, "suits",
+                                                                 s->reference, notify_until, 0}));
+        TRY(remind_customer_of_deadline(p, MESSAGE_DEFENCE_DUE, "suits", s->reference,
+                                        at->answer_by.date));
     }
     if (at->stage == PARTY_HEARING && at->entry != NULL)
-        TRY(remind_of_deadline(p, MESSAGE_HEARING, "suits", s->reference, at->entry->when_day));
-    const struct working_day *days = s->last_days.of;
-    TRY(remind_of_deadline(p, MESSAGE_APPEAL_DUE, "suits", s->reference,
-                           days[LAST_DAY_JURISDICTION_APPEAL].date));
+        TRY(remind_customer_of_deadline(p, MESSAGE_HEARING, "suits", s->reference,
+                                        at->entry->occurs_on));
+    const struct working_day_date *days = s->deadlines.by_deadline_code;
+    TRY(remind_customer_of_deadline(p, MESSAGE_APPEAL_DUE, "suits", s->reference,
+                                    days[LAST_DAY_JURISDICTION_APPEAL].date));
     const bool is_judged = at->judgment != NULL;
-    return remind_of_deadline(p, MESSAGE_APPEAL_DUE, "suits", s->reference,
-                              is_judged ? at->appeal_by : days[LAST_DAY_APPEAL].date);
+    return remind_customer_of_deadline(p, MESSAGE_APPEAL_DUE, "suits", s->reference,
+                                       is_judged ? at->appeal_by : days[LAST_DAY_APPEAL].date);
 }
 
 /* Notifies the borrower that the bank has refused a settlement offer, or that an offer has lapsed.
  * Only the newest event counts, because the borrower's page shows no earlier outcome. */
-static enum gz_err notify_settlement_outcome(const struct reminded_person *p,
-                                             const struct loan_settlement *s)
+static enum gz_err notify_offer_refused_or_lapsed(const struct person_to_remind     *p,
+                                                  const struct repayment_settlement *s)
 {
-    if (s->moves.n == 0) return GZ_OK;
-    const struct settlement_history_event *m = &s->moves.all[s->moves.n - 1];
+    if (s->events.n == 0) return GZ_OK;
+    const struct settlement_history_event *m = &s->events.all[s->events.n - 1];
     const bool is_refused = m->kind == SETTLEMENT_REFUSE && !m->is_by_customer;
     if (!is_refused && m->kind != SETTLEMENT_LAPSE) return GZ_OK;
     const struct date until =
-        date_of_days(date_to_days(date_in_beijing(m->at)) + SETTLEMENT_NEWS_DAYS);
-    return queue_message(p, (struct pending_reminder){MESSAGE_SETTLEMENT_CHANGED, "settlements",
-                                                      p->facts->matter, until, m->number});
+        date_of_days(date_to_days(date_in_beijing(m->at)) + SETTLEMENT_NOTIFY_DAYS);
+    return queue_customer_reminder(p, (struct pending_reminder){MESSAGE_SETTLEMENT_CHANGED,
+                                                                "settlements", p->facts->matter,
+                                                                until, m->offer_number});
 }
 
-/* Notifies the borrower once each time a repayment plan becomes fulfilled or breached. The message
- * is void if that change is undone. The stored settlement `s` counts the changes, and may briefly
- * lag behind the plan's current state `now`. */
-static enum gz_err notify_plan_outcome(const struct reminded_person *p,
-                                       const struct loan_settlement *s,
-                                       enum instalment_plan_state    now)
+/* Notifies the borrower that his repayment plan has been fulfilled or breached, once for each such
+ * change. The queued message is not sent if the change is undone. Nothing is queued until the
+ * stored settlement `s` shows `current_state`. */
+static enum gz_err notify_plan_fulfilled_or_breached(const struct person_to_remind     *p,
+                                                     const struct repayment_settlement *s,
+                                                     enum instalment_plan_state current_state)
 {
-    if (now != s->standing.state || (now != TERMS_KEPT && now != TERMS_BROKEN)) return GZ_OK;
-    return queue_message(
+    if (current_state != s->progress.state ||
+        (current_state != INSTALMENT_PLAN_FULFILLED && current_state != INSTALMENT_PLAN_BREACHED))
+        return GZ_OK;
+    return queue_customer_reminder(
         p, (struct pending_reminder){MESSAGE_SETTLEMENT_CHANGED, "settlements", p->facts->matter,
-                                     date_of_days(s->changed_day + SETTLEMENT_NEWS_DAYS),
-                                     s->agreed.number + (s->changes << 32)});
+                                     date_of_days(s->state_changed_day + SETTLEMENT_NOTIFY_DAYS),
+                                     s->agreed.number + (s->state_change_count << 32)});
 }
 
-/* Whether the person has died, or he or his firm is deregistered or bankrupt. A status that may
- * refer to somebody of the same name counts until staff clarify it, since a missing reminder does
- * less harm. */
-static bool is_defunct_or_bankrupt(const struct reminded_person *p)
+/* Whether the person has died, or he or his firm is deregistered or bankrupt. A report that may be
+ * about somebody else of the same name counts too until staff clarify it, since omitting a reminder
+ * does less harm than sending a wrong one. */
+static bool is_defunct_or_bankrupt(const struct person_to_remind *p)
 {
     const struct loan_facts *f = p->facts;
     for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
          r++) {
-        if (!record_is_current(f, r, "loan.status") ||
-            !word_list_contains(BYTES_LIT("死亡 注销 破产受理"), loan_fact(f, r, "status")))
+        if (!record_is_current_and_of_kind(f, r, "loan.status") ||
+            !spaced_list_contains_word(BYTES_LIT("死亡 注销 破产受理"),
+                                       loan_field_value(f, r, "status")))
             continue;
-        const enum record_person_match naming = record_names_person(f, r, &p->me);
-        if (naming == NAMES_NOBODY ? party_kind_of(f, p->me.party).is_main
-                                   : naming != NAMES_ANOTHER)
+        const enum record_person_match naming = record_party_compare_with_person(f, r, &p->person);
+        if (naming == RECORD_NAMES_NOBODY
+                ? party_role_and_type_of(f, p->person.party).is_main_borrower
+                : naming != RECORD_NAMES_ANOTHER)
             return true;
     }
     return false;
 }
 
-/* Under a repayment plan or a court decision, reminds the person only of the one payment that the
- * customers' phone UI shows as due. */
-static enum gz_err remind_of_plan_or_judgment_payment(const struct reminded_person *p,
-                                                      const struct served_suit     *suit)
+/* Reminds the person of the one payment that the customer app shows as due under a repayment plan
+ * or a court decision. */
+static enum gz_err remind_of_plan_or_judgment_payment(const struct person_to_remind         *p,
+                                                      const struct suit_served_on_defendant *suit)
 {
-    DEFER(party_payment_fini) struct party_payment pay = {0};
-    TRY(party_payment_calculate(
-        &(struct loan_seen_by_party){p->l->settings, p->facts, &p->me, p->history, suit}, &pay));
-    const struct payment_due line = pay.line;
+    DEFER(payment_instructions_fini) struct payment_instructions pay = {0};
+    TRY(payment_instructions_calculate(
+        &(struct loan_seen_by_party){p->l->settings, p->facts, &p->person, p->history, suit},
+        &pay));
+    const struct payment_due line = pay.due;
     if (line.kind == PAY_SCHEDULED)
-        return remind_of_deadline(p, MESSAGE_INSTALMENT, "loans", p->facts->matter, line.by);
+        return remind_customer_of_deadline(p, MESSAGE_INSTALMENT, "loans", p->facts->matter,
+                                           line.by);
     if (line.kind != PAY_INSTALMENT && line.kind != PAY_JUDGED) return GZ_OK;
     if (line.ground == GROUND_PLAN)
-        return remind_of_deadline(p, MESSAGE_INSTALMENT, "settlements", p->facts->matter, line.by);
-    if (!suit->standing.has_decision) return GZ_OK;
-    return remind_of_deadline(p, MESSAGE_INSTALMENT, "suits", suit->reference, line.by);
+        return remind_customer_of_deadline(p, MESSAGE_INSTALMENT, "settlements", p->facts->matter,
+                                           line.by);
+    if (!suit->party_status.may_see_decision) return GZ_OK;
+    return remind_customer_of_deadline(p, MESSAGE_INSTALMENT, "suits", suit->reference, line.by);
 }
 
-static enum gz_err remind_of_payment(const struct reminded_person *p,
-                                     const struct served_suit     *suit)
+static enum gz_err remind_customer_of_payment(const struct person_to_remind         *p,
+                                              const struct suit_served_on_defendant *suit)
 {
-    DEFER(loan_settlement_fini) struct loan_settlement s = {0};
-    const struct loan_facts                           *f = p->facts;
-    const struct settlement_offer                     *offer = &s.machine.newest;
-    struct loan_debt                                   debt;
-    struct customer_loan_summary                       loan;
-    TRY(loan_settlement_read(p->l->bank, p->l->db, f->matter_id, &s));
-    if (settlement_has_offer(&s) && !offer->has_customer_agreed)
-        TRY(queue_message(p, (struct pending_reminder){MESSAGE_OFFER, "settlements", f->matter,
-                                                       settlement_offer_deadline(offer),
-                                                       offer->number}));
-    TRY(notify_settlement_outcome(p, &s));
+    DEFER(repayment_settlement_fini) struct repayment_settlement s = {0};
+    const struct loan_facts                                     *f = p->facts;
+    const struct settlement_offer *offer = &s.state_machine.newest_offer;
+    struct loan_debt               debt;
+    struct customer_loan_summary   loan;
+    TRY(repayment_settlement_read(p->l->bank, p->l->db, f->matter_id, &s));
+    if (settlement_has_open_offer(&s) && !offer->has_customer_agreed)
+        TRY(queue_customer_reminder(
+            p, (struct pending_reminder){MESSAGE_SETTLEMENT_OFFER, "settlements", f->matter,
+                                         settlement_offer_deadline(offer), offer->number}));
+    TRY(notify_offer_refused_or_lapsed(p, &s));
     if (is_defunct_or_bankrupt(p)) return GZ_OK;
     TRY(p->history_error);
-    TRY(loan_debt_to_demand(p->history, (struct debt_scope){0}, p->today, &debt));
-    if (debt.is_all_sold || (loan_debt_awaits_transfer(&debt) && debt.sums.total == 0))
+    TRY(loan_debt_demandable_from_debtor(p->history, (struct debt_suit_and_party_filter){0},
+                                         p->today, &debt));
+    if (debt.is_all_sold || (loan_debt_awaits_enforcement_proceeds(&debt) && debt.sums.total == 0))
         return GZ_OK;
     const enum instalment_plan_state plan = p->history->plan.standing.state;
-    TRY(notify_plan_outcome(p, &s, plan));
-    if (plan == TERMS_RUNNING || plan == TERMS_KEPT)
+    TRY(notify_plan_fulfilled_or_breached(p, &s, plan));
+    if (plan == INSTALMENT_PLAN_RUNNING || plan == INSTALMENT_PLAN_FULFILLED)
         return remind_of_plan_or_judgment_payment(p, suit);
     if (debt.basis != DEBT_CONTRACT)
         return debt.is_in_force ? remind_of_plan_or_judgment_payment(p, suit) : GZ_OK;
-    TRY(customer_loan_summary_read(f, suit_settings_interest_rules(p->l->settings, f), p->today,
-                                   &loan));
-    return remind_of_deadline(p, MESSAGE_INSTALMENT, "loans", f->matter, loan.next_due);
+    TRY(customer_loan_summary_as_of_today(f, suit_settings_interest_rules(p->l->settings, f),
+                                          p->today, &loan));
+    return remind_customer_of_deadline(p, MESSAGE_INSTALMENT, "loans", f->matter, loan.next_due);
 }
 
-static enum gz_err remind_person(const struct reminded_person *p)
+static enum gz_err queue_reminders_for_person(const struct person_to_remind *p)
 {
-    DEFER(served_suit_fini) struct served_suit suit = {0};
-    struct served_person                       who = served_person_of(p->facts, &p->me);
+    DEFER(suit_served_on_defendant_fini) struct suit_served_on_defendant suit = {0};
+    struct person_viewing_suit who = suit_viewer_from_loan_party(p->facts, &p->person);
     who.today = p->today;
     who.history = p->history;
-    const enum gz_err e = served_suit_find(p->l->bank, p->l->db, p->facts->matter_id, &who, &suit);
-    if (e != GZ_MISSING) TRY(e == GZ_OK ? remind_of_suit(p, &suit) : e);
-    const bool is_borrower = p->me.role == PERSON_BORROWER || p->me.role == PERSON_OWNER;
-    return is_borrower && !loan_has_second_borrower(p->facts) ? remind_of_payment(p, &suit) : GZ_OK;
+    const enum gz_err e =
+        find_suit_served_on_defendant(p->l->bank, p->l->db, p->facts->matter_id, &who, &suit);
+    if (e != GZ_MISSING) TRY(e == GZ_OK ? remind_customer_of_suit(p, &suit) : e);
+    const bool is_borrower = p->person.role == PERSON_BORROWER || p->person.role == PERSON_OWNER;
+    return is_borrower && !loan_has_conflicting_borrowers(p->facts)
+               ? remind_customer_of_payment(p, &suit)
+               : GZ_OK;
 }
 
 /* Queues the reminders for every person of the loan. A payment counts as soon as it is recorded,
  * before the courts have cosigned its record. */
-static enum gz_err remind_people(const struct litigation *l, int64_t loan_id, struct time now,
-                                 struct queued_reminder_search *search)
+static enum gz_err queue_reminders_for_loan(const struct litigation_context *l, int64_t loan_id,
+                                            struct time now, struct due_reminder_search *search)
 {
     DEFER(loan_facts_fini) struct loan_facts      f = {0};
     DEFER(loan_history_free) struct loan_history *history = NULL;
-    struct reminded_person p = {l, search, &f, .now = now, .today = date_in_beijing(now)};
-    struct matter          m;
-    const char            *why;
-    enum gz_err            failure = GZ_OK;
+    struct person_to_remind p = {l, search, &f, .now = now, .today = date_in_beijing(now)};
+    struct matter           m;
+    const char             *why;
+    enum gz_err             failure = GZ_OK;
     TRY(matter_get_id(l->db, loan_id, &m));
     TRY(loan_facts_read_with_unpublished(l->bank, l->db, false, bytes_str(m.handle), &f, &why));
-    p.history_error = loan_history_calculate(l, &f, p.today, &history);
+    p.history_error = loan_history_build_from_records(l, &f, p.today, &history);
     p.history = history;
     for (size_t i = 0; i < f.rows.records_n; i++) {
-        if (!loan_person_of(&f, &f.rows.records[i], &p.me)) continue;
-        const enum gz_err e = remind_person(&p);
+        if (!loan_person_from_party_record(&f, &f.rows.records[i], &p.person)) continue;
+        const enum gz_err e = queue_reminders_for_person(&p);
         if (e != GZ_OK) failure = e;
     }
     return failure;
 }
 
-enum gz_err remind_customers(const struct litigation *l, int64_t loan_id, struct time now)
+enum gz_err remind_customers(const struct litigation_context *l, int64_t loan_id, struct time now)
 {
-    return remind_people(l, loan_id, now, NULL);
+    return queue_reminders_for_loan(l, loan_id, now, NULL);
 }
 
 /* Finds the loan that a reminder's link is about. The link ends with a suit's reference or with a
  * loan's handle (its random public ID). */
-static enum gz_err find_loan_of_link(struct db *db, const char *link, int64_t *out)
+static enum gz_err find_loan_of_reminder_url(struct db *db, const char *url, int64_t *out)
 {
     DEFER(suit_fini) struct suit s = {0};
-    const char                  *last = strrchr(link, '/');
+    const char                  *last = strrchr(url, '/');
     if (last == NULL) return GZ_MISSING;
     const enum gz_err e = suit_get(db, bytes_str(last + 1), &s);
     if (e == GZ_MISSING) return search_matter(db, bytes_str(last + 1), out);
     return e == GZ_OK ? joined_matter_loan(db, s.matter_id, out) : e;
 }
 
-enum gz_err customer_message_is_due(const struct litigation *l, const struct customer_message *m,
-                                    struct time now, bool *out)
+enum gz_err customer_message_is_due(const struct litigation_context *l,
+                                    const struct customer_message *m, struct time now, bool *out)
 {
-    struct queued_reminder_search search = {m, false};
-    int64_t                       loan_id = 0;
-    *out = m->kind > MESSAGE_OFFER && m->kind != MESSAGE_SETTLEMENT_CHANGED;
+    struct due_reminder_search search = {m, false};
+    int64_t                    loan_id = 0;
+    *out = m->kind > MESSAGE_SETTLEMENT_OFFER && m->kind != MESSAGE_SETTLEMENT_CHANGED;
     if (*out) return GZ_OK;
-    enum gz_err e = find_loan_of_link(l->db, m->link, &loan_id);
-    if (e == GZ_OK) e = remind_people(l, loan_id, now, &search);
+    enum gz_err e = find_loan_of_reminder_url(l->db, m->link, &loan_id);
+    if (e == GZ_OK) e = queue_reminders_for_loan(l, loan_id, now, &search);
     *out = search.is_found;
     return *out || e == GZ_MISSING || e == GZ_ERASED ? GZ_OK : e;
 }

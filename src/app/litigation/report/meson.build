@@ -1,7 +1,7 @@
 app_sources += files(
-  'enter_fee.c',
-  'recovery_event.c',
-  'recovery_report.c',
-  'report_lines.c',
-  'reported_suits.c',
+  'enter_court_fee_payment.c',
+  'debt_recovery_event.c',
+  'debt_recovery_report.c',
+  'suit_report_totals.c',
+  'suit_snapshot_for_reports.c',
 )

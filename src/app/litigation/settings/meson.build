@@ -1,6 +1,6 @@
 app_sources += files(
-  'change_settings.c',
-  'setting_form.c',
+  'change_suit_settings.c',
+  'suit_settings_form.c',
   'settings_file_errors.c',
   'suit_settings.c',
 )

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "app/litigation/settings/setting_form.h"
+#include "app/litigation/settings/suit_settings_form.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "base/wiped_buf.h"
 #include "host/file.h"
@@ -14,36 +14,42 @@
 
 enum { PLACE_SIZE = 256, OWN_MAX = 4, NAME_SHOWN_MAX = 40 };
 
-/* The fields allowed in one JSON object of the settings file: some that only the settings have, and
- * some from a group of a suit's fields. */
-struct members {
-    const char                      *own[OWN_MAX];
+/* The fields allowed in one JSON object of the settings file. Some exist only in the settings, and
+ * the rest are those of an object in a suit's JSON, whose schema is `group`. */
+struct allowed_settings_fields {
+    const char                      *settings_only[OWN_MAX];
     const struct suit_object_schema *group;
-    const char *taken; /* the names of the suit fields allowed; NULL allows all */
+    const char *allowed_suit_fields; /* the names of the suit fields allowed; NULL allows all */
 };
-static const struct members of_file = {.own = {"branches", "texts", "matters", "lpr"}};
-static const struct members of_rows[] = {
+static const struct allowed_settings_fields of_file = {
+    .settings_only = {"branches", "texts", "matters", "lpr"}};
+static const struct allowed_settings_fields of_rows[] = {
     {{"lender", "sub_branch", "terms", "account"}, &suit_group, "form court mediation plaintiff"},
     {{"template_id", "template_version"}, &suit_group, "contract"},
     {{"contract_no", "costs", "evidence"}, &suit_group, NULL},
 };
 
-static bool is_taken(const struct members *m, const struct suit_field_schema *f)
+static bool is_allowed_suit_field(const struct allowed_settings_fields *m,
+                                  const struct suit_field_schema       *f)
 {
     return f != NULL && f->label != NULL &&
-           (m->taken == NULL || word_list_contains(bytes_str(m->taken), bytes_str(f->name)));
+           (m->allowed_suit_fields == NULL ||
+            spaced_list_contains_word(bytes_str(m->allowed_suit_fields), bytes_str(f->name)));
 }
 
 /* Returns the allowed field whose name is closest to `name`, or NULL if none is close. */
-static const char *closest_allowed_field_name(const struct members *m, const char *name)
+static const char *closest_allowed_field_name(const struct allowed_settings_fields *m,
+                                              const char                           *name)
 {
     const size_t facts_n = m->group == NULL ? 0 : m->group->facts_n;
     const char  *nearest = NULL;
     unsigned     least = TYPED_WORD_FAR;
     for (size_t i = 0; i < OWN_MAX + facts_n; i++) {
         const struct suit_field_schema *f = i < OWN_MAX ? NULL : &m->group->facts[i - OWN_MAX];
-        const char    *known = f == NULL ? m->own[i] : is_taken(m, f) ? f->name : NULL;
-        const unsigned distance =
+        const char                     *known = f == NULL                     ? m->settings_only[i]
+                                                : is_allowed_suit_field(m, f) ? f->name
+                                                                              : NULL;
+        const unsigned                  distance =
             known == NULL ? TYPED_WORD_FAR : typed_word_edit_distance(name, known);
         if (distance >= least) continue;
         least = distance;
@@ -52,58 +58,60 @@ static const char *closest_allowed_field_name(const struct members *m, const cha
     return nearest;
 }
 
-static bool is_settings_only_field(const struct members *m, const char *name)
+static bool is_settings_only_field(const struct allowed_settings_fields *m, const char *name)
 {
-    for (size_t i = 0; i < OWN_MAX && m->own[i] != NULL; i++)
-        if (strcmp(m->own[i], name) == 0) return true;
+    for (size_t i = 0; i < OWN_MAX && m->settings_only[i] != NULL; i++)
+        if (strcmp(m->settings_only[i], name) == 0) return true;
     return false;
 }
 
-static enum gz_err report_unknown_field(const struct members *m, const char *at, const char *name,
-                                        struct buf *out)
+static enum gz_err report_unknown_field(const struct allowed_settings_fields *m, const char *path,
+                                        const char *name, struct buf *out)
 {
     const char *meant = closest_allowed_field_name(m, name);
     const bool  is_shown = strlen(name) <= NAME_SHOWN_MAX && strpbrk(name, ":/\r\n\033") == NULL;
-    TRY(buf_addf(out, "%s%s: 成员不存在，其内容不会生效：", at, is_shown ? name : "…"));
+    TRY(buf_addf(out, "%s%s: 成员不存在，其内容不会生效：", path, is_shown ? name : "…"));
     if (meant != NULL) return buf_addf(out, "请改为 %s\n", meant);
     return buf_add_str(out, "请核对名称（docs/dev/litigation.md，Settings）或删去\n");
 }
 
-static enum gz_err find_unknown_fields(const struct members *m, json_t *value, const char *at,
-                                       struct buf *out)
+static enum gz_err find_unknown_fields(const struct allowed_settings_fields *m, json_t *value,
+                                       const char *path, struct buf *out)
 {
     char        below[PLACE_SIZE];
     const char *name;
     json_t     *member;
     size_t      i;
     json_array_foreach(value, i, member) {
-        (void)snprintf(below, sizeof below, "%s%zu/", at, i);
+        (void)snprintf(below, sizeof below, "%s%zu/", path, i);
         TRY(find_unknown_fields(m, member, below, out));
     }
     json_object_foreach(value, name, member) {
         const struct suit_field_schema *f =
             m->group == NULL ? NULL : suit_schema_find_field(m->group, bytes_str(name));
-        const bool is_remark = name[0] == '_' && (m->group == NULL || m->taken != NULL);
+        const bool is_remark =
+            name[0] == '_' && (m->group == NULL || m->allowed_suit_fields != NULL);
         if (is_settings_only_field(m, name) || is_remark) continue;
-        if (f == NULL || !is_taken(m, f)) {
-            TRY(report_unknown_field(m, at, name, out));
+        if (f == NULL || !is_allowed_suit_field(m, f)) {
+            TRY(report_unknown_field(m, path, name, out));
             continue;
         }
-        if (f->group == NULL || f->group->is_open) continue;
-        const struct members inner = {.own = {strcmp(name, "defendants") == 0 ? "sued" : NULL},
-                                      .group = f->group};
-        (void)snprintf(below, sizeof below, "%s%s/", at, name);
+        if (f->group == NULL || f->group->allows_unknown_fields) continue;
+        const struct allowed_settings_fields inner = {
+            .settings_only = {strcmp(name, "defendants") == 0 ? "sued" : NULL}, .group = f->group};
+        (void)snprintf(below, sizeof below, "%s%s/", path, name);
         TRY(find_unknown_fields(&inner, member, below, out));
     }
     return GZ_OK;
 }
 
-static enum gz_err add_places(const char *path, const struct buf *lines, struct buf *out)
+static enum gz_err add_line_numbers_to_errors(const char *path, const struct buf *errors,
+                                              struct buf *out)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
-    if (lines->n == 0) return GZ_OK;
+    if (errors->n == 0) return GZ_OK;
     TRY(file_read(path, SUIT_SETTINGS_MAX, &text));
-    return json_errors_add_line_numbers(path, buf_bytes(&text), buf_bytes(lines), out);
+    return json_errors_add_line_numbers(path, buf_bytes(&text), buf_bytes(errors), out);
 }
 
 enum gz_err settings_report_unknown_fields(const char *path, const json_t *settings,
@@ -116,34 +124,35 @@ enum gz_err settings_report_unknown_fields(const char *path, const json_t *setti
     else TRY(find_unknown_fields(&of_file, all, "", &lines));
     for (size_t i = 0; i < COUNT_OF(of_rows); i++) {
         char at[PLACE_SIZE];
-        (void)snprintf(at, sizeof at, "%s/", of_file.own[i]);
-        TRY(find_unknown_fields(&of_rows[i], json_object_get(all, of_file.own[i]), at, &lines));
+        (void)snprintf(at, sizeof at, "%s/", of_file.settings_only[i]);
+        TRY(find_unknown_fields(&of_rows[i], json_object_get(all, of_file.settings_only[i]), at,
+                                &lines));
     }
-    return add_places(path, &lines, out);
+    return add_line_numbers_to_errors(path, &lines, out);
 }
 
-enum gz_err settings_report_incomplete(const char *path, const json_t *settings, struct time now,
-                                       struct buf *out)
+enum gz_err settings_report_missing_or_bad_values(const char *path, const json_t *settings,
+                                                  struct time now, struct buf *out)
 {
     DEFER(buf_fini) struct buf lines = {0};
     for (const struct setting_form *f = setting_forms; f < setting_forms + setting_forms_n; f++) {
         const json_t *row;
         size_t        i;
-        json_array_foreach(json_object_get(settings, f->list), i, row) {
+        json_array_foreach(json_object_get(settings, f->list_key), i, row) {
             DEFER(json_unref) json_t  *patch = NULL;
             DEFER(buf_fini) struct buf why = {0};
-            const enum gz_err          e = setting_form_check(f, row, now, &patch, &why);
+            const enum gz_err e = setting_form_validate_stored_values(f, row, now, &patch, &why);
             if (e != GZ_MALFORMED) TRY(e);
             else
                 TRY(buf_addf(&lines, "%s/%zu: %s不全或有误（%.*s）：请在此文件或网页“设置”中补填\n",
-                             f->list, i, f->name, (int)why.n, (const char *)why.p));
+                             f->list_key, i, f->name, (int)why.n, (const char *)why.p));
         }
     }
-    return add_places(path, &lines, out);
+    return add_line_numbers_to_errors(path, &lines, out);
 }
 
-enum gz_err settings_report_no_signing_place(const char *path, const json_t *settings,
-                                             enum missing_signing_place which, struct buf *out)
+enum gz_err settings_report_missing_signing_place(const char *path, const json_t *settings,
+                                                  enum missing_signing_place which, struct buf *out)
 {
     DEFER(buf_fini) struct buf lines = {0};
     const json_t              *row;
@@ -156,5 +165,5 @@ enum gz_err settings_report_no_signing_place(const char *path, const json_t *set
                      "请在 contract 中填写 place\n",
                      i));
     }
-    return add_places(path, &lines, out);
+    return add_line_numbers_to_errors(path, &lines, out);
 }

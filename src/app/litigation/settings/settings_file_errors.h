@@ -10,13 +10,15 @@
  * are allowed in a row. */
 enum gz_err settings_report_unknown_fields(const char *path, const json_t *settings,
                                            struct buf *out);
-/* Reports values that the settings page would refuse or ask for. Only the file is checked, so a
- * value may have been entered on the page since. */
-enum gz_err settings_report_incomplete(const char *path, const json_t *settings, struct time now,
-                                       struct buf *out);
-/* Selects which contract templates without a place of signing are reported: those whose field is
- * blank, or those that omit it. A record gives the place only for a contract that was signed
- * online. So omitting the field may be intended, while a blank one was forgotten. */
+/* Reports missing or invalid values in the settings file, by the same rules as the web UI's
+ * settings page. Changes made on that page are ignored, so staff may already have fixed a reported
+ * value there. */
+enum gz_err settings_report_missing_or_bad_values(const char *path, const json_t *settings,
+                                                  struct time now, struct buf *out);
+/* Selects which contract templates are reported for having no place of signing: those whose field
+ * is blank, or those that omit the field. Omitting it may be intended, because the record of an
+ * online contract gives the place. A blank field was forgotten. */
 enum missing_signing_place { PLACE_BLANK, PLACE_ABSENT };
-enum gz_err settings_report_no_signing_place(const char *path, const json_t *settings,
-                                             enum missing_signing_place which, struct buf *out);
+enum gz_err settings_report_missing_signing_place(const char *path, const json_t *settings,
+                                                  enum missing_signing_place which,
+                                                  struct buf                *out);

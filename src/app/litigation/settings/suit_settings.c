@@ -2,9 +2,9 @@
 
 #include <string.h>
 
-#include "app/form/form.h"
+#include "app/form/input_form.h"
 #include "app/litigation/settings_shelf.h"
-#include "app/loan/second_borrower.h"
+#include "app/loan/conflicting_borrowers.h"
 #include "app/record/loan_number.h"
 #include "base/beijing.h"
 #include "base/folded_number.h"
@@ -12,15 +12,15 @@
 #include "host/host.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 #include "host/handwritten_json.h"
 #include "litigation/json_value_parsers.h"
-#include "litigation/loan/loan.h"
+#include "litigation/loan/loan_claim.h"
 #include "litigation/lenient_text_compare.h"
 
 enum { LPR_PPM_MAX = 100000 }; /* A loan prime rate (LPR) above 10 % is taken for a typing error. */
 
-/* --- reading ---------------------------------------------------------------------------------- */
+/* --- reading the settings file ---------------------------------------------------------------- */
 
 static int trim_json_value(json_t *value);
 
@@ -40,29 +40,29 @@ static int trim_json_value(json_t *value)
     if (!json_is_string(value)) return trim_nested_json_strings(value);
     const struct bytes text = {(const uint8_t *)json_string_value(value),
                                json_string_length(value)},
-                       said = form_trim(text);
-    if (said.n == text.n) return 0;
-    DEFER(json_unref) json_t *kept = json_stringn((const char *)said.p, said.n);
+                       trimmed = form_trim_whitespace(text);
+    if (trimmed.n == text.n) return 0;
+    DEFER(json_unref) json_t *kept = json_stringn((const char *)trimmed.p, trimmed.n);
     return kept == NULL
                ? -1
                : json_string_setn(value, json_string_value(kept), json_string_length(kept));
 }
 
-/* Whether every interest rule in `terms`, such as grace_days, is known and valid. A typing error
+/* Whether every interest rule in `rules`, such as grace_days, is known and valid. A typing error
  * must not fall back on a default, which would change the amount claimed. */
-static bool are_interest_rules_valid(json_t *terms)
+static bool are_interest_rules_valid(json_t *rules)
 {
     static const enum loan_field allowed[] = {LOAN_REST_DAYS, LOAN_GRACE_DAYS, LOAN_ALLOCATION,
                                               LOAN_COMPOUND_RULE, LOAN_DAY_BASE};
     size_t                       fitting = 0;
     for (size_t i = 0; i < COUNT_OF(allowed); i++) {
         const char *name = loan_field_name(allowed[i]);
-        const char *value = json_string_value(json_object_get(terms, name));
+        const char *value = json_string_value(json_object_get(rules, name));
         fitting += value != NULL &&
-                   loan_contract_default_is_valid(
+                   loan_contract_fallback_value_is_valid(
                        (struct loan_field_name_and_value){bytes_str(name), bytes_str(value)});
     }
-    return terms == NULL || (json_is_object(terms) && fitting == json_object_size(terms));
+    return rules == NULL || (json_is_object(rules) && fitting == json_object_size(rules));
 }
 
 static enum gz_err check_interest_rules(const char *path, const json_t *settings, struct buf *why)
@@ -79,21 +79,22 @@ static enum gz_err check_interest_rules(const char *path, const json_t *settings
     return e;
 }
 
-static bool decode_lpr_rate(const json_t *row, const char *member, int32_t *ppm)
+static bool decode_loan_prime_rate_ppm(const json_t *row, const char *member, int32_t *ppm)
 {
     return input_rate_decode(json_member_bytes(row, member), ppm) && *ppm > 0 &&
            *ppm <= LPR_PPM_MAX;
 }
 
-bool suit_settings_decode_lpr(const json_t *row, struct prime_rate_announcement *out)
+bool suit_settings_decode_loan_prime_rate(const json_t *row, struct prime_rate_announcement *out)
 {
     return date_decode(json_member_bytes(row, "on"), &out->from) == GZ_OK &&
-           decode_lpr_rate(row, "one_year", &out->one_year) &&
-           decode_lpr_rate(row, "five_years", &out->five_years);
+           decode_loan_prime_rate_ppm(row, "one_year", &out->one_year) &&
+           decode_loan_prime_rate_ppm(row, "five_years", &out->five_years);
 }
 
 /* Checks that the loan prime rates (LPR) in the settings are valid, in date order, and not dated in
- * the future. A mistyped future day would let estimated interest pass as exact until then. */
+ * the future. With a mistyped future date, interest up to that date would look exact although it is
+ * an estimate. */
 static enum gz_err check_loan_prime_rates(const char *path, const json_t *settings, struct buf *why)
 {
     const int64_t                  today = date_to_days(date_in_beijing(clock_now()));
@@ -102,7 +103,8 @@ static enum gz_err check_loan_prime_rates(const char *path, const json_t *settin
     const json_t                  *row;
     size_t                         i;
     json_array_foreach(json_object_get(settings, "lpr"), i, row) {
-        const int64_t day = suit_settings_decode_lpr(row, &quote) ? date_to_days(quote.from) : 0;
+        const int64_t day =
+            suit_settings_decode_loan_prime_rate(row, &quote) ? date_to_days(quote.from) : 0;
         if (day <= before || day > today)
             return refusef(why, GZ_MALFORMED,
                            "%s: lpr 第 %zu 项不能使用：on 是公布日，须按先后排列且不晚于今日；"
@@ -135,21 +137,23 @@ enum gz_err suit_settings_read(const char *path, json_t **out, struct buf *why)
     return GZ_OK;
 }
 
-/* --- rows ------------------------------------------------------------------------------------- */
+/* --- looking up settings rows ----------------------------------------------------------------- */
 
 /* Returns true if the row's field equals the text. A row without the field matches every text. */
-static bool row_matches(const json_t *row, const char *member, struct bytes text)
+static bool settings_row_field_matches(const json_t *row, const char *member, struct bytes text)
 {
     const char *wanted = json_string_value(json_object_get(row, member));
     return wanted == NULL || texts_compare_leniently(text, bytes_str(wanted)) == TEXTS_SAME;
 }
 
-/* Returns the first row whose two fields match the two texts, or NULL. */
-static json_t *find_matching_row(const json_t *rows, const char *const members[2],
-                                 const struct bytes said[2])
+/* Returns the first settings row whose two fields named in `members` match the values in `wanted`,
+ * or NULL. */
+static json_t *find_settings_row(const json_t *rows, const char *const members[2],
+                                 const struct bytes wanted[2])
 {
     JSON_EACH(row, rows)
-        if (row_matches(row, members[0], said[0]) && row_matches(row, members[1], said[1]))
+        if (settings_row_field_matches(row, members[0], wanted[0]) &&
+            settings_row_field_matches(row, members[1], wanted[1]))
             return row;
     return NULL;
 }
@@ -157,9 +161,9 @@ static json_t *find_matching_row(const json_t *rows, const char *const members[2
 json_t *suit_settings_for_branch(const json_t *settings, const struct loan_facts *f)
 {
     static const char *const members[] = {"lender", "sub_branch"};
-    const struct bytes       said[] = {loan_lender_or_branch_field(f, members[0]),
-                                       loan_lender_or_branch_field(f, members[1])};
-    return find_matching_row(json_object_get(settings, "branches"), members, said);
+    const struct bytes       texts[] = {loan_lender_or_sub_branch_name(f, members[0]),
+                                        loan_lender_or_sub_branch_name(f, members[1])};
+    return find_settings_row(json_object_get(settings, "branches"), members, texts);
 }
 
 json_t *suit_settings_interest_rules(const json_t *settings, const struct loan_facts *f)
@@ -167,17 +171,19 @@ json_t *suit_settings_interest_rules(const json_t *settings, const struct loan_f
     return json_object_get(suit_settings_for_branch(settings, f), "terms");
 }
 
-struct branch_account suit_settings_account(const json_t *settings, const struct loan_facts *f)
+struct branch_account suit_settings_repayment_account(const json_t            *settings,
+                                                      const struct loan_facts *f)
 {
     static const char *const paths[] = {"account/name", "account/number", "account/bank",
                                         "plaintiff/service/phone"};
     const json_t            *row = suit_settings_for_branch(settings, f);
-    struct bytes             said[COUNT_OF(paths)];
+    struct bytes             values[COUNT_OF(paths)];
     for (size_t i = 0; i < COUNT_OF(paths); i++) {
         const char *text = json_string_value(json_path_get(row, paths[i]));
-        said[i] = bytes_str(text == NULL ? "" : text);
+        values[i] = bytes_str(text == NULL ? "" : text);
     }
-    return (struct branch_account){said[0], said[0].n > 0 ? said[1] : said[0], said[2], said[3]};
+    return (struct branch_account){values[0], values[0].n > 0 ? values[1] : values[0], values[2],
+                                   values[3]};
 }
 
 static json_t *all_branch_interest_rules(const json_t *settings)
@@ -192,8 +198,9 @@ static json_t *all_branch_interest_rules(const json_t *settings)
     return list;
 }
 
-/* Lists the interest rules ("terms") of each sub-branch. A loan uses the first matching row, so a
- * row without rules matters only if it precedes, and so may hide, a row that has rules. */
+/* Lists the interest rules (JSON field "terms") of each sub-branch. A row without rules matters
+ * only if a row with rules follows it, because a loan uses the first matching row. Other rows
+ * without rules are left out. */
 json_t *suit_settings_all_interest_rules(const json_t *settings)
 {
     const json_t *rows = json_object_get(settings, "branches");
@@ -208,25 +215,25 @@ json_t *suit_settings_all_interest_rules(const json_t *settings)
     return list;
 }
 
-enum gz_err suit_settings_add_rules_to_snapshot(const json_t *settings, json_t *kept)
+enum gz_err suit_settings_add_rules_to_snapshot(const json_t *settings, json_t *claim_snapshot)
 {
     json_t *notes = json_pack("{s:o, s:I}", "terms", all_branch_interest_rules(settings),
                               "settings", (json_int_t)settings_version_number(settings));
-    return json_object_update_new(kept, notes) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_object_update_new(claim_snapshot, notes) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-size_t suit_settings_pop_snapshot_version(json_t *kept)
+size_t suit_settings_pop_version_from_snapshot(json_t *claim_snapshot)
 {
-    const json_int_t number = json_member_int(kept, "settings");
-    (void)json_object_del(kept, "settings");
+    const json_int_t number = json_member_int(claim_snapshot, "settings");
+    (void)json_object_del(claim_snapshot, "settings");
     return (size_t)number;
 }
 
-bool suit_settings_pop_and_compare_rules(const json_t *settings, json_t *kept)
+bool suit_settings_pop_rules_and_check_same(const json_t *settings, json_t *claim_snapshot)
 {
     DEFER(json_unref) json_t *now = all_branch_interest_rules(settings);
-    const bool                is_same = json_equal(json_object_get(kept, "terms"), now);
-    (void)json_object_del(kept, "terms");
+    const bool                is_same = json_equal(json_object_get(claim_snapshot, "terms"), now);
+    (void)json_object_del(claim_snapshot, "terms");
     return is_same;
 }
 
@@ -234,25 +241,27 @@ json_t *suit_settings_contract_template(const json_t *settings, const struct loa
 {
     static const char *const     members[] = {"template_id", "template_version"};
     const struct voucher_record *first = loan_first_contract(f);
-    const struct bytes said[] = {loan_fact(f, first, members[0]), loan_fact(f, first, members[1])};
-    return json_object_get(find_matching_row(json_object_get(settings, "texts"), members, said),
+    const struct bytes           texts[] = {loan_field_value(f, first, members[0]),
+                                            loan_field_value(f, first, members[1])};
+    return json_object_get(find_settings_row(json_object_get(settings, "texts"), members, texts),
                            "contract");
 }
 
-static enum gz_err is_same_contract_number(struct bytes folded, struct bytes typed, bool *is)
+static enum gz_err is_same_contract_number(struct bytes normalised, struct bytes typed,
+                                           bool *is_same)
 {
     DEFER(buf_fini) struct buf other = {0};
-    *is = bytes_eq(folded, typed);
+    *is_same = bytes_eq(normalised, typed);
     /* In the usual case the typed contract number needs no normalising, which saves time. */
-    if (*is || folded_number_is_already_folded(typed)) return GZ_OK;
+    if (*is_same || loan_number_is_normalised(typed)) return GZ_OK;
     TRY(folded_number_add(typed, &other));
-    *is = other.n > 0 && bytes_eq(folded, buf_bytes(&other));
+    *is_same = other.n > 0 && bytes_eq(normalised, buf_bytes(&other));
     return GZ_OK;
 }
 
 json_t *suit_settings_for_loan(const json_t *settings, const struct loan_facts *f)
 {
-    const struct bytes         no = loan_fact(f, loan_first_contract(f), "contract_no");
+    const struct bytes         no = loan_field_value(f, loan_first_contract(f), "contract_no");
     const json_t              *rows = json_object_get(settings, "matters");
     json_t                    *found = NULL;
     DEFER(buf_fini) struct buf folded = {0};
@@ -270,10 +279,10 @@ json_t *suit_settings_for_loan(const json_t *settings, const struct loan_facts *
     return found;
 }
 
-/* --- warnings --------------------------------------------------------------------------------- */
+/* --- warnings about unused settings ----------------------------------------------------------- */
 
-enum gz_err suit_settings_warn_unknown_loans(const json_t *settings, const struct bank *bank,
-                                             struct db *db)
+enum gz_err suit_settings_warn_of_unknown_loans(const json_t *settings, const struct bank *bank,
+                                                struct db *db)
 {
     const json_t *rows = json_object_get(settings, "matters"), *row;
     size_t        i;

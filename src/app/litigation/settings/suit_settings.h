@@ -1,12 +1,12 @@
 /* The facts that a suit needs and no record holds: who sues in which court, the clauses of each
- * contract template, and staff's answers about single loans. They come from a JSON file named in
- * the configuration, plus the changes made on the page (settings_shelf.h). docs/dev/litigation.md
- * describes the format. */
+ * contract template, and data that staff supply for single loans. They come from a JSON file named
+ * in the configuration, plus the changes made in the web UI (settings_shelf.h).
+ * docs/dev/litigation.md describes the format. */
 #pragma once
 #include <jansson.h>
 
-#include "app/loan/loan_facts.h"
-#include "litigation/judged/judgment_rate.h"
+#include "app/loan/loan_facts_from_records.h"
+#include "litigation/judged/judgment_interest_rate.h"
 
 enum { SUIT_SETTINGS_MAX = 16 * 1024 * 1024 };
 
@@ -15,35 +15,36 @@ enum { SUIT_SETTINGS_MAX = 16 * 1024 * 1024 };
 enum gz_err suit_settings_read(const char *path, json_t **out, struct buf *why);
 /* Decodes one entry of the settings' list of loan prime rates (LPR). Returns false if the entry
  * lacks a date or a plausible rate. */
-bool        suit_settings_decode_lpr(const json_t *row, struct prime_rate_announcement *out);
+bool suit_settings_decode_loan_prime_rate(const json_t *row, struct prime_rate_announcement *out);
 /* Returns the settings of the loan's lender and sub-branch (complaint form, court, mediation,
  * plaintiff), or NULL. */
-json_t     *suit_settings_for_branch(const json_t *settings, const struct loan_facts *f);
+json_t *suit_settings_for_branch(const json_t *settings, const struct loan_facts *f);
 /* Returns the interest rules, such as grace days, that are set for the loan's sub-branch, or NULL.
  * The rules apply where the contract's record is silent. */
-json_t     *suit_settings_interest_rules(const json_t *settings, const struct loan_facts *f);
+json_t *suit_settings_interest_rules(const json_t *settings, const struct loan_facts *f);
 /* Returns the repayment account and the telephone number of the loan's sub-branch. If the account
  * has no name, its number is empty too. */
 struct branch_account {
     struct bytes name, number, bank, phone;
-} suit_settings_account(const json_t *settings, const struct loan_facts *f);
-/* Returns a new array of everything in the settings that decides which interest rules a loan
- * gets. */
+} suit_settings_repayment_account(const json_t *settings, const struct loan_facts *f);
+/* Returns a new array of [lender, sub-branch, interest rules] for the settings rows that decide
+ * which interest rules a loan gets. */
 json_t     *suit_settings_all_interest_rules(const json_t *settings);
 /* suit_settings_add_rules_to_snapshot adds all sub-branches' interest rules and the settings'
- * version to `kept`, the calculation stored with a draft suit. suit_settings_pop_and_compare_rules
- * removes the rules again and returns true if they equal the current ones. */
-enum gz_err suit_settings_add_rules_to_snapshot(const json_t *settings, json_t *kept);
-bool        suit_settings_pop_and_compare_rules(const json_t *settings, json_t *kept);
-/* Removes the settings' version number from `kept`, the calculation stored with a draft suit, and
- * returns that number. It is 0 for a draft made before any change of the settings. */
-size_t      suit_settings_pop_snapshot_version(json_t *kept);
+ * version to `claim_snapshot`, the calculation stored with a draft suit.
+ * suit_settings_pop_rules_and_check_same removes the rules again and returns true if they equal the
+ * current ones. */
+enum gz_err suit_settings_add_rules_to_snapshot(const json_t *settings, json_t *claim_snapshot);
+bool        suit_settings_pop_rules_and_check_same(const json_t *settings, json_t *claim_snapshot);
+/* Removes the settings' version number from `claim_snapshot`, the calculation stored with a draft
+ * suit, and returns that number. It is 0 for a draft made before any change of the settings. */
+size_t      suit_settings_pop_version_from_snapshot(json_t *claim_snapshot);
 /* Returns the title and clauses of the contract template that was signed, or NULL. */
 json_t     *suit_settings_contract_template(const json_t *settings, const struct loan_facts *f);
-/* Returns the entry of the settings' list "matters" that holds staff's data for this loan, or
- * NULL. */
+/* Returns the settings that staff have entered for this one loan (an entry of the list "matters"),
+ * or NULL. */
 json_t     *suit_settings_for_loan(const json_t *settings, const struct loan_facts *f);
 /* Logs a warning for each per-loan entry of the settings (the list "matters") whose contract number
  * matches no loan. Such an entry would otherwise be ignored silently. */
-enum gz_err suit_settings_warn_unknown_loans(const json_t *settings, const struct bank *bank,
-                                             struct db *db);
+enum gz_err suit_settings_warn_of_unknown_loans(const json_t *settings, const struct bank *bank,
+                                                struct db *db);

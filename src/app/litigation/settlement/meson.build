@@ -1,7 +1,7 @@
 app_sources += files(
-  'claimed_payments.c',
-  'wrong_plan_status.c',
-  'settlement_action.c',
-  'settlement_check.c',
-  'settlement_plan.c',
+  'payments_alleged_by_defendants.c',
+  'misjudged_repayment_plan.c',
+  'settlement_offer_actions.c',
+  'settlement_refresh.c',
+  'settlement_repayment_plan.c',
 )

@@ -3,41 +3,42 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/collected/collected_facts.h"
+#include "app/litigation/collected/fill_suit_from_collected_data.h"
 #include "app/litigation/settings/suit_settings.h"
-#include "app/litigation/suit/corrected_suit.h"
-#include "app/litigation/suit/suit_corrections.h"
-#include "app/litigation/suit/suit_parties.h"
+#include "app/litigation/suit/apply_record_corrections.h"
+#include "app/litigation/suit/suit_manual_edits.h"
+#include "app/litigation/suit/suit_parties_from_records.h"
 #include "base/refusal.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 #include "litigation/lenient_text_compare.h"
 
-/* --- answers ---------------------------------------------------------------------------------- */
+/* --- merging the data that staff have entered ------------------------------------------------- */
 
-static bool has_number(const json_t *a, const json_t *b, const char *member)
+static bool have_same_id_number(const json_t *a, const json_t *b, const char *id_field)
 {
-    const char *x = json_string_value(json_object_get(a, member));
-    const char *y = json_string_value(json_object_get(b, member));
+    const char *x = json_string_value(json_object_get(a, id_field));
+    const char *y = json_string_value(json_object_get(b, id_field));
     return x != NULL && y != NULL && id_numbers_match(bytes_str(x), bytes_str(y));
 }
 
-static bool defendant_had_entered_id(const struct loan_facts *f, const json_t *defendant,
-                                     const json_t *answer, const char *member)
+static bool was_entered_id_corrected_in_record(const struct loan_facts *f, const json_t *defendant,
+                                               const json_t *input, const char *id_field)
 {
-    const char *number = json_string_value(json_object_get(answer, member));
+    const char *number = json_string_value(json_object_get(input, id_field));
     return number != NULL &&
-           defendant_had_id_before_correction(f, defendant, member, bytes_str(number));
+           defendant_had_id_before_correction(f, defendant, id_field, bytes_str(number));
 }
 
-/* Merges the data that staff have entered (`answer`) into the defendant `d`. The identity number or
- * credit code in the field `number` stays as recorded, however staff have spelt it. */
-static enum gz_err merge_input_into_defendant(json_t *d, const json_t *answer, const char *number)
+/* Merges the data that staff have entered into a defendant. The identity number or credit code in
+ * the field `id_field` keeps its recorded spelling. */
+static enum gz_err merge_input_into_defendant(json_t *defendant, const json_t *input,
+                                              const char *id_field)
 {
-    DEFER(json_unref) json_t *recorded = json_incref(json_object_get(d, number));
-    if (json_object_update_recursive(d, (json_t *)(uintptr_t)answer) != 0) return GZ_MEMORY;
-    return json_object_set(d, number, recorded) == 0 ? GZ_OK : GZ_MEMORY;
+    DEFER(json_unref) json_t *recorded = json_incref(json_object_get(defendant, id_field));
+    if (json_object_update_recursive(defendant, (json_t *)(uintptr_t)input) != 0) return GZ_MEMORY;
+    return json_object_set(defendant, id_field, recorded) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 /* Merges the data that staff have entered for one defendant into the defendant who has the same
@@ -49,12 +50,12 @@ static enum gz_err merge_or_add_entered_defendant(const struct loan_facts *f, js
     static const char *const numbers[] = {"credit_code", "id_number"};
     JSON_EACH(d, defendants) {
         for (size_t k = 0; k < COUNT_OF(numbers); k++)
-            if (has_number(d, answer, numbers[k]))
+            if (have_same_id_number(d, answer, numbers[k]))
                 return merge_input_into_defendant(d, answer, numbers[k]);
     }
     JSON_EACH(d, defendants) {
         for (size_t k = 0; k < COUNT_OF(numbers); k++)
-            if (defendant_had_entered_id(f, d, answer, numbers[k]))
+            if (was_entered_id_corrected_in_record(f, d, answer, numbers[k]))
                 return merge_input_into_defendant(d, answer, numbers[k]);
     }
     return json_array_append(defendants, answer) == 0 ? GZ_OK : GZ_MEMORY;
@@ -62,7 +63,7 @@ static enum gz_err merge_or_add_entered_defendant(const struct loan_facts *f, js
 
 /* Whether the suit's field comes from records or the calculation, so that staff may not enter
  * it. */
-static bool is_derived_field(const char *member)
+static bool is_derived_suit_field(const char *member)
 {
     static const char *const members[] = {"notes",       "claim", "result", "overdue_since",
                                           "reminded_on", "books", "annexes"};
@@ -74,7 +75,7 @@ static bool is_derived_field(const char *member)
 static enum gz_err merge_staff_input_into_suit(const struct loan_facts *f, json_t *suit,
                                                const json_t *answers, struct buf *why)
 {
-    /* The answers are copied, because later steps modify the suit. */
+    /* The staff's input is copied, because later steps modify the suit into which it is merged. */
     DEFER(json_unref) json_t *own = json_deep_copy(answers);
     const char               *member;
     json_t                   *value;
@@ -83,7 +84,7 @@ static enum gz_err merge_staff_input_into_suit(const struct loan_facts *f, json_
         /* Two entered fields are not copied: contract_no only identifies the loan, and the
          * calculated claim already includes the costs. */
         if (strcmp(member, "contract_no") == 0 || strcmp(member, "costs") == 0) continue;
-        if (is_derived_field(member))
+        if (is_derived_suit_field(member))
             return refusef(why, GZ_MALFORMED,
                            "%s 由存证记录和计算得出，不能填写：请删除该项，或更正记录", member);
         if (strcmp(member, "defendants") == 0) {
@@ -98,13 +99,13 @@ static enum gz_err merge_staff_input_into_suit(const struct loan_facts *f, json_
     return GZ_OK;
 }
 
-/* --- notes ------------------------------------------------------------------------------------ */
+/* --- adding the loan notes to the suit -------------------------------------------------------- */
 
-/* Appends a loan note, with all that was ever paid on it, to the suit's list. The bank's books may
- * have applied more of a late payment to principal than the claim's calculation does. The complaint
- * uses the calculation's split if the bank's balance was compared with the calculated one, or if
- * the difference is small. */
-static enum gz_err add_note(json_t *list, const struct loan_note *n)
+/* Appends a loan note to the suit's list, with the principal and interest paid on it. The bank's
+ * books and the claim calculation may split a late payment differently between principal and
+ * interest. The calculation's split is used if the last repayment states a balance to check it
+ * against, or if the difference is within rounding. */
+static enum gz_err append_loan_note_to_suit(json_t *list, const struct loan_note *n)
 {
     struct loan_sums paid = {0};
     for (size_t i = 0; i < n->payments_n; i++)
@@ -130,7 +131,7 @@ static enum gz_err set_suit_loan_notes(json_t *suit, const struct loan_calc_resu
     json_object_set_new(suit, "notes", notes);
     for (size_t i = 0; i < a->notes_n; i++) {
         if (!a->notes[i].is_sued) continue;
-        TRY(add_note(notes, &a->notes[i]));
+        TRY(append_loan_note_to_suit(notes, &a->notes[i]));
         if (a->notes[i].overdue_since < since) since = a->notes[i].overdue_since;
     }
     if (since != LOAN_NEVER)
@@ -149,14 +150,16 @@ static void set_amended_contract_terms(json_t *contract, const struct loan_calc_
     const struct loan_note *n = a->notes;
     if (a->claim.notes_n == 0) return;
     while (!n->is_sued) n++;
-    json_object_set_new(contract, "amount",
-                        json_of_money(money_of_fen(loan_entry_number(a->contract, LOAN_AMOUNT))));
+    json_object_set_new(
+        contract, "amount",
+        json_of_money(money_of_fen(loan_entry_numeric_value(a->contract, LOAN_AMOUNT))));
     json_object_set_new(contract, "to",
                         json_of_date(date_of_days(loan_entry_day(a->contract, LOAN_TERM_END))));
-    if (n->box.n > 0) json_object_set_new(contract, "method", json_of_bytes(n->box));
+    if (n->repayment_method.n > 0)
+        json_object_set_new(contract, "method", json_of_bytes(n->repayment_method));
 }
 
-/* --- defendants ------------------------------------------------------------------------------- */
+/* --- completing and tidying the suit's defendants --------------------------------------------- */
 
 /* A guarantee without a document of its own is part of the loan contract, and takes its title. */
 static void set_default_guarantee_titles(json_t *suit)
@@ -169,9 +172,9 @@ static void set_default_guarantee_titles(json_t *suit)
     }
 }
 
-/* Marks the guarantees that are part of the loan contract. The documents cite them by that
- * contract's clauses, and file the contract only once. */
-static void mark_guarantees_in_contract(json_t *suit)
+/* Sets "in_contract" on each guarantee that is part of the loan contract. Court documents then cite
+ * the loan contract's clauses for it, and the contract is filed only once. */
+static void mark_guarantees_within_loan_contract(json_t *suit)
 {
     const json_t *title = json_path_get(suit, "contract/title");
     JSON_EACH(d, json_object_get(suit, "defendants")) {
@@ -195,7 +198,7 @@ static void remove_unsued_defendants(json_t *defendants)
 /* Tidies the defendants after manual edits. Moves the first borrower, who may be an heir, to the
  * front, because lists name a suit by its first defendant. Removes a defendant's field "as_printed"
  * if the identity number or credit code that it holds has been corrected since. */
-static void tidy_edited_defendants(json_t *defendants)
+static void normalise_edited_defendants(json_t *defendants)
 {
     static const char *const numbers[] = {"credit_code", "id_number", "operator/id_number",
                                           "head/id_number"};
@@ -214,14 +217,16 @@ static void tidy_edited_defendants(json_t *defendants)
     }
 }
 
-/* --- the suit --------------------------------------------------------------------------------- */
+/* --- composing the whole suit ----------------------------------------------------------------- */
 
-/* Sets the contract from its template's settings, overridden by the contract's record. */
-static enum gz_err set_contract(json_t *suit, const struct loan_facts *f, const json_t *settings)
+/* Sets the suit's "contract" from the settings for the contract template, overridden by the values
+ * in the contract's record. */
+static enum gz_err set_suit_contract(json_t *suit, const struct loan_facts *f,
+                                     const json_t *settings)
 {
     json_t *recorded = NULL;
     json_t *text = suit_settings_contract_template(settings, f);
-    TRY(suit_contract(f, &recorded));
+    TRY(suit_contract_from_record(f, &recorded));
     json_t   *contract = text == NULL ? json_object() : json_deep_copy(text);
     const int failed = json_object_update_recursive(contract, recorded);
     json_decref(recorded);
@@ -249,50 +254,51 @@ enum gz_err suit_compose(const struct loan_facts *f, const struct loan_claim *cl
                          const struct suit_staff_input *answers, struct date today, json_t **out,
                          struct buf *why)
 {
-    DEFER(json_unref) json_t     *suit = json_object(), *mended = json_object();
-    const struct suit_staff_input said = answers != NULL ? *answers : (struct suit_staff_input){0};
+    DEFER(json_unref) json_t     *suit = json_object(), *edit_seqs = json_object();
+    const struct suit_staff_input input = answers != NULL ? *answers : (struct suit_staff_input){0};
     if (suit == NULL) return GZ_MEMORY;
     TRY(copy_branch_settings_to_suit(suit, f, settings, why));
     json_object_set_new(suit, "date", json_of_date(today));
-    json_object_set_new(suit, "defendants", suit_defendants(f));
-    const enum gz_err e = set_contract(suit, f, settings);
+    json_object_set_new(suit, "defendants", suit_defendants_from_records(f));
+    const enum gz_err e = set_suit_contract(suit, f, settings);
     if (e == GZ_MALFORMED) (void)buf_add_str(why, "借款合同记录的日期不可用：请先更正该记录");
     TRY(e);
-    set_amended_contract_terms(json_object_get(suit, "contract"), &claim->counted);
+    set_amended_contract_terms(json_object_get(suit, "contract"), &claim->calculation);
     set_default_guarantee_titles(suit);
     DEFER(json_unref) json_t *recorded = json_deep_copy(suit);
-    TRY(set_suit_loan_notes(suit, &claim->counted));
-    json_object_set(suit, "claim", claim->question);
-    json_object_set(suit, "result", claim->answer);
+    TRY(set_suit_loan_notes(suit, &claim->calculation));
+    json_object_set(suit, "claim", claim->input_json);
+    json_object_set(suit, "result", claim->result_json);
     json_object_set_new(suit, "evidence", json_array());
-    TRY(collected_fill_suit_gaps(collected, suit, NULL));
+    TRY(fill_suit_from_collected_data(collected, suit, NULL));
     TRY(merge_staff_input_into_suit(f, suit, suit_settings_for_loan(settings, f), why));
-    TRY(merge_staff_input_into_suit(f, suit, said.given, why));
-    TRY(suit_corrections_apply(f, said.mendings, suit, mended));
-    TRY(suit_reapply_record_corrections(f, recorded, collected, mended, suit));
+    TRY(merge_staff_input_into_suit(f, suit, input.field_values, why));
+    TRY(suit_manual_edits_apply(f, input.edits, suit, edit_seqs));
+    TRY(suit_reapply_record_corrections(f, recorded, collected, edit_seqs, suit));
     remove_unsued_defendants(json_object_get(suit, "defendants"));
     suit_drop_defendants_with_successor(json_object_get(suit, "defendants"));
-    if (json_array_size(said.mendings) > 0)
-        tidy_edited_defendants(json_object_get(suit, "defendants"));
-    mark_guarantees_in_contract(suit);
+    if (json_array_size(input.edits) > 0)
+        normalise_edited_defendants(json_object_get(suit, "defendants"));
+    mark_guarantees_within_loan_contract(suit);
     *out = suit;
     suit = NULL;
     return GZ_OK;
 }
 
 enum gz_err suit_compose_liable_parties(const struct loan_facts *f, const json_t *settings,
-                                        const json_t *collected, const json_t *mendings,
-                                        json_t **out)
+                                        const json_t *collected, const json_t *edits, json_t **out)
 {
-    DEFER(json_unref) json_t  *suit = json_pack("{s:o}", "defendants", suit_defendants(f));
-    DEFER(json_unref) json_t  *mended = json_object();
+    DEFER(json_unref)
+    json_t *suit = json_pack("{s:o}", "defendants", suit_defendants_from_records(f));
+    DEFER(json_unref) json_t  *edit_seqs = json_object();
     DEFER(buf_fini) struct buf why = {0};
-    if (suit == NULL || mended == NULL) return GZ_MEMORY;
+    if (suit == NULL || edit_seqs == NULL) return GZ_MEMORY;
     DEFER(json_unref) json_t *recorded = json_deep_copy(suit);
-    TRY(collected_fill_suit_gaps(collected, suit, NULL));
+    TRY(fill_suit_from_collected_data(collected, suit, NULL));
     enum gz_err e = merge_staff_input_into_suit(f, suit, suit_settings_for_loan(settings, f), &why);
-    if (e != GZ_MEMORY) e = suit_corrections_apply(f, mendings, suit, mended);
-    if (e != GZ_MEMORY) e = suit_reapply_record_corrections(f, recorded, collected, mended, suit);
+    if (e != GZ_MEMORY) e = suit_manual_edits_apply(f, edits, suit, edit_seqs);
+    if (e != GZ_MEMORY)
+        e = suit_reapply_record_corrections(f, recorded, collected, edit_seqs, suit);
     if (e == GZ_MEMORY) return e;
     *out = json_incref(suit);
     return GZ_OK;

@@ -1,14 +1,14 @@
 /* Builds a loan's suit as JSON (docs/dev/documents.md), without its evidence. It starts from the
- * records and the branch's settings, and fills gaps from the robots' results. The staff's answers
- * override those. Manual edits (suit_corrections.h) and corrections of records (corrected_suit.h)
- * override everything, and of these two the later one wins. */
+ * records and the branch's settings, and fills gaps from data collected by RPA robots. Values
+ * entered by staff override those. Manual edits (suit_manual_edits.h) and corrections of records
+ * (apply_record_corrections.h) override everything, and of these two the later one wins. */
 #pragma once
-#include "app/loan/loan_claim.h"
+#include "app/loan/loan_claim_calculation.h"
 
 /* The staff's input to a suit. Either field may be NULL. */
 struct suit_staff_input {
-    const json_t *given; /* values for the suit's fields, used for this call only */
-    const json_t *mendings;
+    const json_t *field_values; /* values entered for the suit's fields; they are not stored */
+    const json_t *edits;
 };
 /* Builds a loan's suit as JSON from its records, its claim and the settings. `collected` has the
  * data that RPA robots have read; it and `answers` may be NULL. `today` is the date on the
@@ -20,5 +20,4 @@ enum gz_err suit_compose(const struct loan_facts *f, const struct loan_claim *cl
 /* Builds only the suit's "defendants" and "collateral", including the parties whom staff have
  * chosen not to sue. It works even if no complete suit can be made. */
 enum gz_err suit_compose_liable_parties(const struct loan_facts *f, const json_t *settings,
-                                        const json_t *collected, const json_t *mendings,
-                                        json_t **out);
+                                        const json_t *collected, const json_t *edits, json_t **out);

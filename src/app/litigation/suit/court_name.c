@@ -3,15 +3,15 @@
 #include <stdio.h>
 
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 
 static json_t *parse_court_rules(const struct court_sync_state *f)
 {
-    return json_parse(buf_bytes(&f->policy));
+    return json_parse(buf_bytes(&f->court_rules));
 }
 
-void court_name_of(const struct court_sync_state *f, struct bytes code,
-                   char name[COURT_NAME_MAX + 1])
+void court_name_from_code(const struct court_sync_state *f, struct bytes code,
+                          char name[COURT_NAME_MAX + 1])
 {
     DEFER(json_unref) json_t *rules = parse_court_rules(f);
     const json_t             *courts = json_object_get(rules, "courts");
@@ -24,16 +24,16 @@ void court_name_of(const struct court_sync_state *f, struct bytes code,
     }
 }
 
-void court_name_of_appellate_court(const struct court_sync_state *f, struct bytes name,
-                                   char above[COURT_NAME_MAX + 1])
+void court_name_of_appellate_court(const struct court_sync_state *f, struct bytes lower_court_name,
+                                   char out[COURT_NAME_MAX + 1])
 {
     DEFER(json_unref) json_t *rules = parse_court_rules(f);
     const json_t             *courts = json_object_get(rules, "courts"), *found = NULL;
     struct bytes              code = {0};
     JSON_EACH(court, courts)
-        if (bytes_eq(json_member_bytes(court, "name"), name))
+        if (bytes_eq(json_member_bytes(court, "name"), lower_court_name))
             code = json_member_bytes(court, "code");
-    /* A basic court's appeals never go to the high court. */
+    /* Appeals from a basic-level court never go to the provincial high court. */
     const bool is_basic = code.n > strlen("鲁99");
     JSON_EACH(court, courts) {
         const struct bytes its = json_member_bytes(court, "code");
@@ -42,5 +42,5 @@ void court_name_of_appellate_court(const struct court_sync_state *f, struct byte
             (!is_basic || json_member_is(court, "tier", "intermediate")))
             found = court;
     }
-    (void)snprintf(above, COURT_NAME_MAX + 1, "%s", json_member_str(found, "name"));
+    (void)snprintf(out, COURT_NAME_MAX + 1, "%s", json_member_str(found, "name"));
 }

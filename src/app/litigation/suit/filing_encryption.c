@@ -9,43 +9,43 @@ enum { ABOUT_MAX = 160 };
 
 /* Returns the label that is authenticated with a filing's encrypted data. The label names the
  * filing and the data's digest, so that no ciphertext can be swapped for another. */
-static struct bytes filing_data_encryption_label(const struct filing *f, char about[ABOUT_MAX])
+static struct bytes filing_data_encryption_label(const struct filing *f, char buffer[ABOUT_MAX])
 {
     char hex[2 * HASH_SIZE + 1];
     text_to_hex(BYTES_OF(f->line.b), hex);
-    (void)snprintf(about, ABOUT_MAX, "filing %s %s", f->reference, hex);
-    return bytes_str(about);
+    (void)snprintf(buffer, ABOUT_MAX, "filing %s %s", f->reference, hex);
+    return bytes_str(buffer);
 }
 
 enum gz_err filing_encrypt_data(const struct bank *bank, struct db *db, struct filing *f,
-                                struct bytes line)
+                                struct bytes plain)
 {
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
     char                                   about[ABOUT_MAX];
-    f->line = hash_of(SUITE_GM, line);
+    f->line = hash_of(SUITE_GM, plain);
     f->sealed.n = 0;
-    return loan_text_encrypt(bank, db, f->matter_id, filing_data_encryption_label(f, about), line,
+    return loan_text_encrypt(bank, db, f->matter_id, filing_data_encryption_label(f, about), plain,
                              &f->sealed);
 }
 
 enum gz_err filing_decrypt_data(const struct bank *bank, struct db *db, const struct filing *f,
-                                struct buf *line)
+                                struct buf *plain)
 {
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
     char                                   about[ABOUT_MAX];
-    const size_t                           before = line->n;
+    const size_t                           before = plain->n;
     TRY(loan_text_decrypt(bank, db, f->matter_id, filing_data_encryption_label(f, about),
-                          buf_bytes(&f->sealed), line));
-    const struct bytes said = bytes_slice(buf_bytes(line), before, line->n);
-    return hash_eq(hash_of(SUITE_GM, said), f->line) ? GZ_OK : GZ_CORRUPT;
+                          buf_bytes(&f->sealed), plain));
+    const struct bytes decrypted = bytes_slice(buf_bytes(plain), before, plain->n);
+    return hash_eq(hash_of(SUITE_GM, decrypted), f->line) ? GZ_OK : GZ_CORRUPT;
 }
 
-static struct bytes file_encryption_label(struct filing_attachment file, char about[ABOUT_MAX])
+static struct bytes file_encryption_label(struct filing_attachment file, char buffer[ABOUT_MAX])
 {
     char hex[2 * HASH_SIZE + 1];
-    text_to_hex(BYTES_OF(file.content.b), hex);
-    (void)snprintf(about, ABOUT_MAX, "filing file %s %s", file.of->reference, hex);
-    return bytes_str(about);
+    text_to_hex(BYTES_OF(file.content_hash.b), hex);
+    (void)snprintf(buffer, ABOUT_MAX, "filing file %s %s", file.filing->reference, hex);
+    return bytes_str(buffer);
 }
 
 enum gz_err filing_attachment_encrypt(const struct bank *bank, struct db *db,
@@ -54,7 +54,7 @@ enum gz_err filing_attachment_encrypt(const struct bank *bank, struct db *db,
 {
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
     char                                   about[ABOUT_MAX];
-    return loan_text_encrypt(bank, db, file.of->matter_id, file_encryption_label(file, about),
+    return loan_text_encrypt(bank, db, file.filing->matter_id, file_encryption_label(file, about),
                              plain, sealed);
 }
 
@@ -65,8 +65,8 @@ enum gz_err filing_attachment_decrypt(const struct bank *bank, struct db *db,
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
     char                                   about[ABOUT_MAX];
     const size_t                           before = plain->n;
-    TRY(loan_text_decrypt(bank, db, file.of->matter_id, file_encryption_label(file, about), sealed,
-                          plain));
-    const struct bytes said = bytes_slice(buf_bytes(plain), before, plain->n);
-    return hash_eq(hash_of(SUITE_GM, said), file.content) ? GZ_OK : GZ_CORRUPT;
+    TRY(loan_text_decrypt(bank, db, file.filing->matter_id, file_encryption_label(file, about),
+                          sealed, plain));
+    const struct bytes decrypted = bytes_slice(buf_bytes(plain), before, plain->n);
+    return hash_eq(hash_of(SUITE_GM, decrypted), file.content_hash) ? GZ_OK : GZ_CORRUPT;
 }

@@ -1,23 +1,22 @@
-/* Encrypts and decrypts a stored filing's structured data (its `line`) and its files, under the
- * loan's key. */
+/* Encrypts and decrypts a stored filing's structured data and its files, under the loan's key. */
 #pragma once
 #include "app/bank.h"
 #include "store/litigation/filing.h"
 
-/* Encrypts `line`, the filing's structured data, into f->sealed, and sets f->line to the data's
- * digest. f must have its reference and matter_id. */
+/* Encrypts `plain`, the filing's structured data, and stores the ciphertext and the data's digest
+ * in *f. The filing's reference and matter_id must already be set. */
 enum gz_err filing_encrypt_data(const struct bank *bank, struct db *db, struct filing *f,
-                                struct bytes line);
-/* Decrypts the filing's structured data and appends it to `line`. GZ_CORRUPT: the data does not
+                                struct bytes plain);
+/* Decrypts the filing's structured data and appends it to `plain`. GZ_CORRUPT: the data does not
  * match its digest. */
 enum gz_err filing_decrypt_data(const struct bank *bank, struct db *db, const struct filing *f,
-                                struct buf *line);
+                                struct buf *plain);
 
 /* Identifies a file of a filing by its SM3 hash, for encryption. The file is the bank's own, or a
  * document from the court. */
 struct filing_attachment {
-    const struct filing *of;
-    struct hash          content;
+    const struct filing *filing;
+    struct hash          content_hash;
 };
 enum gz_err filing_attachment_encrypt(const struct bank *bank, struct db *db,
                                       struct filing_attachment file, struct bytes plain,

@@ -1,16 +1,16 @@
 /* The rows of the page of today. Loans are given by their events and counted by the real list;
  * suits are given as the board keeps them. */
-#include "api/litigation/lists/today_todos.h"
+#include "api/litigation/lists/dashboard_todo_rows.h"
 
 #include "api/litigation/progress/hearing_calendar.h"
-#include "api/litigation/lists/today_calendar.h"
+#include "api/litigation/lists/dashboard_calendar.h"
 #include "app/bank_fixture.h"
-#include "app/litigation/lists/choose_attendee.h"
+#include "app/litigation/lists/choose_hearing_attendee.h"
 #include "app/litigation/lists/reassign_todos.h"
 #include "app/litigation/lists/reassign_suits.h"
-#include "app/litigation/deadline/deadline_rows.h"
-#include "app/litigation/history/judgment.h"
-#include "app/litigation/history/loan_history_people.h"
+#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/history/suit_judgment_state.h"
+#include "app/litigation/history/loan_history_parties.h"
 #include "app/litigation/history_fixture.h"
 #include "app/record/matter_keys.h"
 #include "base/beijing.h"
@@ -85,22 +85,23 @@ static void give_loan(int n, const char *due, const char *more)
     w.lives[n] = history_of_quoted(text);
     loan_history_mark_unproved_demands(w.lives[n]);
     POOL_EACH(party, w.lives[n]->parties)
-        party->mode = strstr(more, "joint")     ? MODE_JOINT
-                      : strstr(more, "general") ? MODE_GENERAL
+        party->mode = strstr(more, "joint")     ? GUARANTEE_MODE_JOINT
+                      : strstr(more, "general") ? GUARANTEE_MODE_GENERAL
                                                 : CHOICE_NONE;
 }
 
 /* Drafted by yu. */
-static struct cached_suit_state *give_suit(int n, enum suit_state state)
+static struct cached_suit_state *give_suit(int n, enum suit_draft_state state)
 {
     struct cached_suit *s = &w.suits[n];
-    *s = (struct cached_suit){.head = {.id = n, .drafted_by = w.yu.id, .officer_id = w.yu.id},
+    *s = (struct cached_suit){.metadata = {.id = n, .drafted_by = w.yu.id, .officer_id = w.yu.id},
                               .loan_id = n,
                               .lent_by = &lent_by,
-                              .now.is_counted = true};
+                              .derived.is_included_in_lists = true};
     (void)snprintf(s->reference, sizeof s->reference, "S%d", n);
-    s->now.day = (struct suit_task_facts){.reference = bytes_str(s->reference), .suit = state};
-    return &s->now;
+    s->derived.task_facts =
+        (struct suit_todo_input){.reference = bytes_str(s->reference), .suit = state};
+    return &s->derived;
 }
 
 static bool is_listed(const struct deadline *row)
@@ -112,14 +113,14 @@ static bool is_listed(const struct deadline *row)
 static bool is_ahead(const struct deadline *row)
 {
     return row->level == DEADLINE_QUIET && row->state == DEADLINE_RUNNING &&
-           strstr("fee supplement hearing accept", row->words->code) != NULL;
+           strstr("fee supplement hearing accept", row->wording->api_name) != NULL;
 }
 
 static struct deadline_rows rows_of_loan(int n, bool (*is_wanted)(const struct deadline *row))
 {
     struct deadline_rows rows;
     size_t               kept = 0;
-    assert_ok(deadline_rows_of(w.lives[n], w.today, NULL, &rows));
+    assert_ok(deadline_rows_calculate(w.lives[n], w.today, NULL, &rows));
     POOL_EACH(row, rows)
         if (is_wanted(row)) rows.all[kept++] = *row;
     rows.n = kept;
@@ -132,21 +133,22 @@ static void visit_loans(listed_deadlines_visitor visit, void *ctx)
         if (w.lives[n] == NULL) continue;
         DEFER(deadline_rows_fini)
         struct deadline_rows rows = rows_of_loan(n, is_listed), ahead = rows_of_loan(n, is_ahead);
-        assert_ok(visit(ctx, &(struct listed_deadlines){n, w.lives[n], rows, &lent_by, ahead,
-                                                        .owed = {true, money_of_fen(100000)}}));
+        assert_ok(visit(ctx, &(struct loan_deadlines_view){n, w.lives[n], rows, &lent_by, ahead,
+                                                           .owed = {true, money_of_fen(100000)}}));
     }
 }
 
 /* The records of the loan 2 stop its draft. */
 static void read_list(const struct account *who, struct todo_list *l)
 {
-    *l = (struct todo_list){.who = who, .today = w.today, .roster.at = {&w.f.bank, w.f.db, {0}}};
+    *l = (struct todo_list){
+        .viewer = who, .today = w.today, .assignees.context = {&w.f.bank, w.f.db, {0}}};
     assert_ok(todo_list_begin(l));
     for (int n = 1; n <= LOANS; n++) {
         const struct unsued_loan one = {n, money_of_fen(100000), n != 2, n == 2, {0}};
-        if (w.suits[n].loan_id != 0) assert_ok(todo_list_add_suit(l, &w.suits[n]));
+        if (w.suits[n].loan_id != 0) assert_ok(todo_list_add_suit_tasks(l, &w.suits[n]));
         else if (w.lives[n] != NULL)
-            assert_ok(buf_add(&l->unsued, (struct bytes){(const uint8_t *)&one, sizeof one}));
+            assert_ok(buf_add(&l->unsued_loans, (struct bytes){(const uint8_t *)&one, sizeof one}));
     }
     visit_loans(hearing_list_add_loan, &l->hearings);
     hearing_list_sort(&l->hearings);
@@ -154,23 +156,24 @@ static void read_list(const struct account *who, struct todo_list *l)
     assert_ok(todo_list_sort_and_finish(l));
 }
 
-static json_t *page_in_view(const struct account *who, struct todo_view v)
+static json_t *page_in_view(const struct account *who, struct todo_display_options v)
 {
     DEFER(todo_list_fini) struct todo_list l;
     json_t                                *page = json_object();
     read_list(who, &l);
-    assert_ok(today_set_calendar(&l, v.whose, page));
-    assert_ok(today_set_todos(&l, &v, page));
+    assert_ok(dashboard_add_calendar_to_json(&l, v.owner_filter, page));
+    assert_ok(dashboard_add_todos_to_json(&l, &v, page));
     return page;
 }
 
-#define VIEW(whose) ((struct todo_view){whose, {0}, "", TODO_ROWS_LISTED, TODO_LOANS_LISTED})
+#define VIEW(whose)                                                                                \
+    ((struct todo_display_options){whose, {0}, "", TODO_ROWS_LISTED, TODO_LOANS_LISTED})
 
 /* These members of each row, a line a row. */
 #define CHECK_PAGE(who, whose, wanted, ...)                                                        \
     assert_string_equal(page_lines(who, whose, (const char *[]){__VA_ARGS__, NULL}), wanted)
 
-static const char *page_lines(const struct account *who, enum todo_filter whose,
+static const char *page_lines(const struct account *who, enum todo_owner_filter whose,
                               const char *const *members)
 {
     static char               text[4096];
@@ -195,7 +198,7 @@ static void our_work_changes_the_act_and_never_the_row(void **state)
     (void)state;
     give_loan(2, ENDS_TODAY, "");
     CHECK_PAGE(&w.yu, SHOW_ALL, "due limitation 2026-12-22 补填 /suits/L2\n", ROW);
-    give_suit(2, SUIT_DRAFTED)->day.lacks_facts = true;
+    give_suit(2, SUIT_DRAFTED)->task_facts.is_blocked_by_screening = true;
     CHECK_PAGE(&w.yu, SHOW_ALL, "due limitation 2026-12-22 补填 /suits/S2\n", ROW);
     give_suit(2, SUIT_DRAFTED);
     CHECK_PAGE(&w.yu, SHOW_ALL, "due limitation 2026-12-22 查看材料 /suits/S2\n", ROW);
@@ -207,8 +210,8 @@ static void our_work_changes_the_act_and_never_the_row(void **state)
     give_suit(2, SUIT_APPROVED);
     CHECK_PAGE(&w.yu, SHOW_ALL, "due limitation 2026-12-22 提交 /filings?case=S2\n", ROW);
     struct cached_suit_state *c = give_suit(2, SUIT_APPROVED);
-    c->day.is_filed = true;
-    c->progress = (struct case_progress){FILING_SENT, STAGE_READY};
+    c->task_facts.is_filed = true;
+    c->progress = (struct filed_suit_progress){FILING_SENT, STAGE_READY};
     CHECK_PAGE(&w.yu, SHOW_ALL, "due limitation 2026-12-22 查看进度 /filings?case=S2\n", ROW);
 }
 
@@ -252,7 +255,7 @@ static void what_only_waits_has_no_day(void **state)
     give_loan(1, ENDS_TODAY, "");
     give_suit(4, SUIT_DRAFTED);
     give_suit(5, SUIT_DRAFTED);
-    give_suit(6, SUIT_APPROVED)->day.is_changed = true;
+    give_suit(6, SUIT_APPROVED)->task_facts.have_records_changed = true;
     CHECK_PAGE(&w.yu, SHOW_MINE,
                "due limitation 2026-12-22 起诉 /suits/L1\n"
                "change redraft - 处理变更 /suits/S6\n"
@@ -274,10 +277,10 @@ static void a_suit_s_duties_say_what_hangs_on_it(void **state)
         "{'event':'fee_due','on':'2026-12-11','suit':'S1','until':'2026-12-30'},"
         "{'event':'hearing','on':'2026-12-12','suit':'S1','until':'2027-01-15','time':'09:00'}");
     struct cached_suit_state *c = give_suit(1, SUIT_APPROVED);
-    c->progress = (struct case_progress){FILING_FILED, STAGE_FEE};
-    c->day.is_filed = true;
-    c->day.told = 1u << FILING_TASK_FEE;
-    c->day.fee = money_of_fen(2500);
+    c->progress = (struct filed_suit_progress){FILING_FILED, STAGE_FEE};
+    c->task_facts.is_filed = true;
+    c->task_facts.told = 1u << FILING_TASK_FEE;
+    c->task_facts.fee = money_of_fen(2500);
     CHECK_PAGE(&w.yu, SHOW_MINE,
                "week fee 25.00 - /filings?case=S1\n"
                "month hearing 1000.00 09:00 /suits/S1?view=course\n"
@@ -329,9 +332,9 @@ static void many_are_counted_and_few_listed(void **state)
                   "");
     for (int n = 43; n <= 45; n++) give_loan(n, ENDS_TODAY, "");
     give_loan(46, "2023-12-24", "");
-    struct todo_view          v = VIEW(SHOW_MINE);
-    DEFER(json_unref) json_t *page = page_in_view(&w.yu, v);
-    const json_t             *rows = json_object_get(page, "duties");
+    struct todo_display_options v = VIEW(SHOW_MINE);
+    DEFER(json_unref) json_t   *page = page_in_view(&w.yu, v);
+    const json_t               *rows = json_object_get(page, "duties");
     assert_int_equal(json_array_size(rows), 2 + TODO_ROWS_LISTED);
     assert_int_equal(number_at(page, "duty_groups", 2, "rows"), 41); /* and those to be sued */
     assert_string_equal(json_member_str(json_array_get(rows, 0), "who"), "3 件");
@@ -341,8 +344,8 @@ static void many_are_counted_and_few_listed(void **state)
         json_integer_value(json_object_get(json_object_get(page, "duty_counts"), "must")), 3);
     assert_int_equal(number_at(page, "days", 1, "n"), 3);
 
-    v = (struct todo_view){SHOW_MINE, w.today, json_member_str(json_array_get(rows, 0), "key"), 100,
-                           2};
+    v = (struct todo_display_options){SHOW_MINE, w.today,
+                                      json_member_str(json_array_get(rows, 0), "key"), 100, 2};
     DEFER(json_unref) json_t *day = page_in_view(&w.yu, v);
     rows = json_object_get(day, "duties");
     assert_int_equal(json_array_size(rows), 1);
@@ -373,14 +376,14 @@ static void the_calendar_has_the_days_of_suits_however_far(void **state)
     give_loan(1, "2026-06-01", FILED("S1", ""));
     give_loan(2, "2026-06-01", FILED("S2", TOLD("S2", "supplement_due", "2027-03-01")));
     struct cached_suit_state *c = give_suit(2, SUIT_APPROVED);
-    c->day.is_filed = true;
-    c->day.told = 1u << FILING_TASK_SUPPLEMENT_DUE;
+    c->task_facts.is_filed = true;
+    c->task_facts.told = 1u << FILING_TASK_SUPPLEMENT_DUE;
     CHECK_PAGE(&w.yu, SHOW_MINE, "sue -\nsupplement 2027-03-01\n", "code", "on");
     DEFER(json_unref) json_t *far = page_in_view(&w.yu, VIEW(SHOW_ALL));
     assert_member_text(far, "next", "{'date':'2027-03-01','items':[{'what':'补正','n':1}]}");
     read_list(&w.yu, &l);
-    assert_int_equal(todo_list_suits(&l, &work), 1);
-    assert_int_equal(day_task_of_suit(&work->state, DAY_HAND_IN).due.month, 3);
+    assert_int_equal(todo_list_get_suit_states(&l, &work), 1);
+    assert_int_equal(daily_todo_make_for_suit(&work->task_facts, DAY_HAND_IN).due.month, 3);
 
     give_loan(3, "2026-06-01",
               FILED("S3", TOLD("S3", "supplement_due", "2026-12-29")
@@ -397,7 +400,8 @@ static void the_calendar_has_the_days_of_suits_however_far(void **state)
 static void a_loan_that_cannot_be_counted_claims_no_day(void **state)
 {
     DEFER(todo_list_fini)
-    struct todo_list l = {.who = &w.yu, .today = w.today, .roster.at = {&w.f.bank, w.f.db, {0}}};
+    struct todo_list l = {
+        .viewer = &w.yu, .today = w.today, .assignees.context = {&w.f.bank, w.f.db, {0}}};
     DEFER(json_unref) json_t                     *page = json_object();
     DEFER(loan_history_free) struct loan_history *history = history_of_quoted("{'id':'L1'}");
     struct deadline                               uncounted = deadline_unknown_placeholder(w.today);
@@ -405,8 +409,8 @@ static void a_loan_that_cannot_be_counted_claims_no_day(void **state)
     (void)state;
     assert_ok(todo_list_begin(&l));
     assert_ok(todo_list_add_deadlines(
-        &l, &(struct listed_deadlines){1, history, rows, .lent_by = &lent_by}));
-    assert_ok(today_set_todos(&l, &VIEW(SHOW_MINE), page));
+        &l, &(struct loan_deadlines_view){1, history, rows, .lent_by = &lent_by}));
+    assert_ok(dashboard_add_todos_to_json(&l, &VIEW(SHOW_MINE), page));
     const json_t *row = json_array_get(json_object_get(page, "duties"), 0);
     assert_member_text(row, "group", "'due'");
     assert_member_text(row, "says",
@@ -428,7 +432,7 @@ static size_t hand_all_to(const struct account *to)
 static void change_account(struct account *a)
 {
     assert_ok(db_begin(w.f.db));
-    assert_ok(account_set(w.f.db, a));
+    assert_ok(account_update(w.f.db, a));
     assert_ok(db_commit(w.f.db));
 }
 
@@ -474,11 +478,12 @@ static bool was_looked_at(const struct account *owner)
     DEFER(deadline_rows_fini) struct deadline_rows rows = rows_of_loan(2, is_listed);
     struct todo_assignee                           h;
     const struct deadline                         *row = &rows.all[0];
-    const struct todo_seen look = {2, row->words->code, row->last, todo_urgency_of(row), 0};
-    assert_ok(
-        todo_assignee_get(&(struct assignee_context){&w.f.bank, w.f.db, {0}}, look, row->suit, &h));
+    const struct todo_item_seen_key                look = {2, row->wording->api_name, row->last,
+                                                           todo_urgency_of(row), 0};
+    assert_ok(todo_assignee_get(&(struct assignee_lookup_context){&w.f.bank, w.f.db, {0}}, look,
+                                row->suit, &h));
     assert_int_equal(h.account, owner == NULL ? 0 : owner->id);
-    return h.has_looked;
+    return h.has_seen;
 }
 
 static void a_look_counts_for_its_level_and_its_person(void **state)
@@ -516,10 +521,10 @@ static void give_case(int n, const char *court, const char *const *events)
                        n, *events);
     give_loan(n, "2026-06-01", more);
     (void)snprintf(suit, sizeof suit, "S%d", n);
-    loan_history_add_suit(w.lives[n], suit)->court = court;
+    loan_history_get_or_add_suit(w.lives[n], suit)->court = court;
     struct cached_suit_state *c = give_suit(n, SUIT_APPROVED);
-    c->progress = (struct case_progress){FILING_FILED, STAGE_SERVICE};
-    c->day.is_filed = true;
+    c->progress = (struct filed_suit_progress){FILING_FILED, STAGE_SERVICE};
+    c->task_facts.is_filed = true;
 }
 
 #define GIVE_CASE(n, court, ...) give_case(n, court, (const char *[]){__VA_ARGS__, NULL})
@@ -534,7 +539,7 @@ static void send_goer(int n, const struct account *a, const char *agent)
     read_list(&w.yu, &l);
     for (size_t i = hearing_list_items(&l.hearings, &all); i-- > 0;)
         if (all[i].loan_id == n)
-            assert_ok(attendee_choose(w.f.db, &w.yu, &all[i], goer, clock_now()));
+            assert_ok(hearing_attendee_store_choice(w.f.db, &w.yu, &all[i], goer, clock_now()));
 }
 
 static void a_hearing_waits_for_somebody_who_can_go(void **state)
@@ -562,7 +567,7 @@ static void a_hearing_waits_for_somebody_who_can_go(void **state)
 
     w.feng.is_disabled = true;
     assert_ok(db_begin(w.f.db));
-    assert_ok(account_set(w.f.db, &w.feng));
+    assert_ok(account_update(w.f.db, &w.feng));
     assert_ok(db_commit(w.f.db));
     CHECK_PAGE(&w.yu, SHOW_MINE, "open hearing - 指定出庭人员 /suits/S4?view=course\n", ROW);
 }
@@ -607,12 +612,12 @@ static void a_last_day_leads_to_the_motion_that_keeps_it(void **state)
 
 static void give_motion(int n, enum motion_kind kind, enum motion_state state)
 {
-    struct cached_suit_state *c = &w.suits[n].now;
+    struct cached_suit_state *c = &w.suits[n].derived;
     const struct date         none = {0};
     c->motions.state[kind] = state;
     c->motions.changed_on[kind] = w.today;
-    c->day.motion_review_on = state == MOTION_REVIEW ? w.today : none;
-    c->day.motion_work_on = state == MOTION_DRAFT ? w.today : none;
+    c->task_facts.motion_review_on = state == MOTION_REVIEW ? w.today : none;
+    c->task_facts.motion_work_on = state == MOTION_DRAFT ? w.today : none;
 }
 
 static void a_row_says_how_far_its_motion_is_and_stays(void **state)
@@ -628,11 +633,11 @@ static void a_row_says_how_far_its_motion_is_and_stays(void **state)
     CHECK_PAGE(&w.yu, SHOW_MINE, "month renew 2027-01-11 继续办理 /suits/S5?view=course\n", ROW);
     give_motion(5, MOTION_PRESERVATION, MOTION_RECEIVED);
     CHECK_PAGE(&w.yu, SHOW_MINE, "renew 查看申请\n", "code", "act");
-    w.suits[5].now.motions.changed_on[MOTION_PRESERVATION].day = 20; /* it led to this freeze */
+    w.suits[5].derived.motions.changed_on[MOTION_PRESERVATION].day = 20; /* it led to this freeze */
     CHECK_PAGE(&w.yu, SHOW_MINE, "renew 申请续行保全\n", "code", "act");
 
     GIVE_CASE(5, "", NULL);
-    w.suits[5].now.day.told = 1u << FILING_TASK_CHANGED;
+    w.suits[5].derived.task_facts.told = 1u << FILING_TASK_CHANGED;
     give_motion(5, MOTION_AMENDMENT, MOTION_DRAFT);
     CHECK_PAGE(&w.yu, SHOW_MINE, "changed 继续办理 /suits/S5?view=course\n", "code", "act", "to");
 }
@@ -643,14 +648,14 @@ static void hand_suit_to(int n, const struct account *to, int day)
     DEFER(buf_fini) struct buf says = {0}, why = {0};
     struct cached_suit        *kept = &w.suits[n];
     struct suit s = {.matter_id = n, .state = SUIT_DRAFTED, .version = 1, .drafted_by = w.yu.id};
-    struct assigned_suit one = {.matter_id = n, .loan_id = n, .officer = kept->head.officer_id};
+    struct assigned_suit one = {.matter_id = n, .loan_id = n, .officer = kept->metadata.officer_id};
     memcpy(s.reference, kept->reference, sizeof s.reference);
     memcpy(one.reference, kept->reference, sizeof one.reference);
     assert_ok(db_begin(w.f.db));
-    assert_ok(buf_add_str(&s.sealed, "x"));
+    assert_ok(buf_add_str(&s.encrypted_draft, "x"));
     if (suit_get(w.f.db, bytes_str(kept->reference), &s) == GZ_MISSING)
         assert_ok(suit_add(w.f.db, &s));
-    one.id = kept->head.id = s.id;
+    one.id = kept->metadata.id = s.id;
     suit_fini(&s);
     const struct suit_reassignment h = {w.f.db, &w.feng, to, BYTES_LIT("分工"),
                                         beijing_midnight((struct date){2026, 12, day})};
@@ -658,7 +663,7 @@ static void hand_suit_to(int n, const struct account *to, int day)
     assert_int_equal(suits_reassign(&h, (struct assigned_suits){&one, 1}, &says, &why),
                      GZ_CONFLICT);
     assert_ok(db_commit(w.f.db));
-    assert_ok(suit_officer_get(w.f.db, one.id, &kept->head.officer_id));
+    assert_ok(suit_officer_get(w.f.db, one.id, &kept->metadata.officer_id));
 }
 
 static void tasks_and_reminders_follow_a_hand_over(void **state)
@@ -671,7 +676,7 @@ static void tasks_and_reminders_follow_a_hand_over(void **state)
     CHECK_PAGE(&w.cao, SHOW_MINE, "cao\n", "owner");
     CHECK_PAGE(&w.yu, SHOW_MINE, "", "code");
     assert_false(was_looked_at(&w.cao));
-    *c = (struct cached_suit_state){.is_at_counter = true};
+    *c = (struct cached_suit_state){.is_filed_on_paper = true};
     CHECK_PAGE(&w.cao, SHOW_MINE, "cao\n", "owner");
 }
 
@@ -688,13 +693,13 @@ static void the_successor_attends_and_earlier_days_keep_their_officer(void **sta
     hand_suit_to(3, &w.far, 20);
     assert_ok(former_officers_read(w.f.db, &former));
     for (int day = 1; day <= 31; day++)
-        assert_string_equal(
-            suit_officer_on_day(&former, w.suits[3].head.id, present, (struct date){2026, 12, day})
-                .person,
-            day < 10   ? "yu"
-            : day < 20 ? "cao"
-                       : "far");
-    assert_string_equal(suit_officer_on_day(&former, 99, present, (struct date){2026, 1, 1}).person,
+        assert_string_equal(suit_officer_on_day(&former, w.suits[3].metadata.id, present,
+                                                (struct date){2026, 12, day})
+                                .name,
+                            day < 10   ? "yu"
+                            : day < 20 ? "cao"
+                                       : "far");
+    assert_string_equal(suit_officer_on_day(&former, 99, present, (struct date){2026, 1, 1}).name,
                         "far");
 }
 
@@ -705,7 +710,7 @@ static void the_successor_attends_for_somebody_who_has_left(void **state)
     send_goer(3, &w.yu, NULL);
     w.yu.is_disabled = true;
     assert_ok(db_begin(w.f.db));
-    assert_ok(account_set(w.f.db, &w.yu));
+    assert_ok(account_update(w.f.db, &w.yu));
     assert_ok(db_commit(w.f.db));
     hand_suit_to(3, &w.cao, 10);
     CHECK_PAGE(&w.cao, SHOW_MINE, "青棠区法院第三法庭，cao出庭。无正当理由不到庭，按撤诉处理。\n",

@@ -1,12 +1,12 @@
 /* A poll that finds nothing new reads as little in a large bank as in a small one, and every kind
  * of change shows at the next poll. The tests write on a connection of their own, as another
  * process would. */
-#include "api/litigation/lists/today_page.h"
+#include "api/litigation/lists/today_dashboard_page.h"
 
-#include "api/litigation/lists/filing_batch_pages.h"
-#include "api/litigation/lists/review_page.h"
-#include "api/litigation/lists/today_json.h"
-#include "app/litigation/lists/suit_overview.h"
+#include "api/litigation/lists/filed_suits_page.h"
+#include "api/litigation/lists/suit_draft_review_page.h"
+#include "api/litigation/lists/dashboard_json.h"
+#include "app/litigation/lists/loan_and_suit_overviews.h"
 #include "app/litigation/life_fixture.h"
 #include "app/record/loan_text_encryption.h"
 #include "base/beijing.h"
@@ -17,8 +17,8 @@
 #include "store/litigation/hearing_goer.h"
 #include "store/litigation/loan_history_cache.h"
 #include "store/robot/robot_task.h"
-#include "store/robot/robot_trace.h"
-#include "store/robot/scanned_paper.h"
+#include "store/robot/robot_task_trace.h"
+#include "store/robot/scanned_document.h"
 
 enum { MARK_SIZE = 80, DAY_S = 24 * 3600 };
 
@@ -48,14 +48,14 @@ static int watch_connection(sqlite3 *c, char **why, const void *api)
 /* --- the bank --------------------------------------------------------------------------------- */
 
 struct office {
-    struct installed_bank *b;
-    struct db             *db;
-    struct case_site       site;
-    struct suits_page      page;
-    struct account         officer, reviewer;
-    struct time            now;
-    bool                   wants_import;
-    int                    loans;
+    struct installed_bank          *b;
+    struct db                      *db;
+    struct case_site                site;
+    struct litigation_pages_context page;
+    struct account                  officer, reviewer;
+    struct time                     now;
+    bool                            wants_import;
+    int                             loans;
 };
 
 static bool wants_import(void *office)
@@ -87,25 +87,25 @@ static void office_open(void **state, struct office *o)
                                       .role = ROLE_REVIEWER},
                          .now = beijing_midnight(day_of_text("2024-12-07"))};
     o->db = o->b->f.db;
-    o->page = (struct suits_page){.bank = &o->b->f.bank, .site = &o->site};
+    o->page = (struct litigation_pages_context){.bank = &o->b->f.bank, .site = &o->site};
     assert_int_equal(sqlite3_auto_extension((void (*)(void))watch_connection), SQLITE_OK);
     fixture_open_pool(&o->b->f);
-    record_counts_cache_init(&o->page.figures);
+    record_counts_cache_init(&o->page.record_counts);
     response_cache_init(&o->page.answers);
     assert_ok(suit_list_cache_new(o->page.bank, &o->page.board));
     assert_ok(deadline_cache_new(o->page.bank, &o->page.days));
-    assert_ok(review_queue_new(o->page.board, &o->page.reviews));
+    assert_ok(review_queue_new(o->page.board, &o->page.review_queue));
     WRITE(o, account_add(o->db, &o->officer));
     WRITE(o, account_add(o->db, &o->reviewer));
 }
 
 static void office_close(struct office *o)
 {
-    review_queue_free(&o->page.reviews);
+    review_queue_free(&o->page.review_queue);
     deadline_cache_free(&o->page.days);
     suit_list_cache_free(&o->page.board);
     response_cache_fini(&o->page.answers);
-    record_counts_cache_fini(&o->page.figures);
+    record_counts_cache_fini(&o->page.record_counts);
     (void)sqlite3_cancel_auto_extension((void (*)(void))watch_connection);
 }
 
@@ -128,7 +128,8 @@ static void set_hearing(struct office *o, int64_t loan, const char *day)
         day, "\"}]}"));
     assert_ok(loan_text_encrypt(o->page.bank, o->db, loan, CACHED_HISTORY_ABOUT,
                                 buf_bytes(&history), &sealed));
-    const struct cached_history life = {.loan_id = loan, .sealed = buf_bytes(&sealed)};
+    const struct cached_loan_history life = {.loan_id = loan,
+                                             .encrypted_history = buf_bytes(&sealed)};
     WRITE(o, cached_history_put(o->db, &life));
 }
 
@@ -140,7 +141,7 @@ static void set_goer(struct office *o, int64_t loan, int64_t account)
 
 static void hand_hearing(struct office *o, int64_t loan, int64_t account)
 {
-    const struct todo_assignment h = {.loan_id = loan, .code = "hearing", .account = account};
+    const struct todo_assignment h = {.loan_id = loan, .code = "hearing", .assignee_id = account};
     WRITE(o, todo_assignment_put(o->db, &h));
 }
 
@@ -149,20 +150,21 @@ static struct suit add_draft(struct office *o, int64_t loan)
     struct suit s = {
         .matter_id = loan, .state = SUIT_DRAFTED, .version = 1, .drafted_by = o->officer.id};
     (void)snprintf(s.reference, sizeof s.reference, "S%lld", (long long)loan);
-    assert_ok(buf_add_str(&s.sealed, "sealed"));
+    assert_ok(buf_add_str(&s.encrypted_draft, "sealed"));
     WRITE(o, suit_add(o->db, &s));
     DEFER(json_unref) json_t *row = json_of_quoted("{'total':'5.00','review':{'version':1}}");
     DEFER(cached_list_entry_fini)
-    struct cached_list_entry v = {.matter_id = loan, .suit_id = s.id, .basis = 1};
+    struct cached_list_entry v = {.matter_id = loan, .suit_id = s.id, .source_version = 1};
     assert_ok(overview_encrypt(o->page.bank, o->db, row, NULL, &v));
-    WRITE(o, list_entry_cache_put(o->db, &v));
+    WRITE(o, list_cache_put(o->db, &v));
     return s;
 }
 
-static struct robot_task add_robot_task(struct office *o, int64_t loan, enum robot_state state)
+static struct robot_task add_robot_task(struct office *o, int64_t loan, enum robot_task_state state)
 {
-    struct robot_task t = {.matter_id = loan, .flow = "flow", .state = state, .created_ms = 1};
-    assert_ok(buf_add_str(&t.sealed, "sealed"));
+    struct robot_task t = {
+        .matter_id = loan, .script_name = "flow", .state = state, .created_ms = 1};
+    assert_ok(buf_add_str(&t.encrypted_data, "sealed"));
     WRITE(o, robot_task_add(o->db, &t));
     return t;
 }
@@ -191,8 +193,8 @@ struct open_page {
 
 static struct permission_request permit_of(const struct account *who)
 {
-    struct permission_request p = account_permission_query(who, ACT_SUIT_LIST);
-    p.house = BYTES_LIT("示范银行云汀分行");
+    struct permission_request p = account_build_permission_request(who, ACT_SUIT_LIST);
+    p.head_branch = BYTES_LIT("示范银行云汀分行");
     return p;
 }
 
@@ -208,7 +210,7 @@ static int poll_page(struct office *o, struct open_page *page, struct buf *body)
                                       .now = o->now,
                                       .reply = &http.reply};
     DEFER(json_unref) json_t *answer = NULL;
-    if (o->page.figures.until_ms != INT64_MAX) o->page.figures.until_ms = 0;
+    if (o->page.record_counts.until_ms != INT64_MAX) o->page.record_counts.until_ms = 0;
     assert_ok(page->route->handler(&o->page, &call, &answer));
     assert_ok(buf_add_byte(&http.reply.fields, 0));
     assert_int_equal(sscanf((const char *)http.reply.fields.p, "X-Mark: %79s", page->mark), 1);
@@ -234,8 +236,8 @@ static bool has_news(struct office *o, struct open_page *page, const char *text)
 /* All pages share one count of the records for a time, so the count is no cost of a poll. */
 static void hold_figures(struct office *o)
 {
-    o->page.figures.since_s = today_recent_events_start_s(date_in_beijing(o->now));
-    o->page.figures.until_ms = INT64_MAX;
+    o->page.record_counts.since_s = dashboard_recent_events_start_s(date_in_beijing(o->now));
+    o->page.record_counts.until_ms = INT64_MAX;
 }
 
 /* --- the cost of an unchanged poll ------------------------------------------------------------ */
@@ -245,7 +247,7 @@ static struct reading read_by_unchanged_polls(struct office *o)
     struct open_page pages[] = {{.route = today_routes, .who = &o->officer},
                                 {.route = today_routes, .who = &o->reviewer},
                                 {.route = review_routes, .who = &o->reviewer},
-                                {.route = board_routes, .who = &o->officer}};
+                                {.route = filing_batch_routes, .who = &o->officer}};
     for (size_t i = 0; i < COUNT_OF(pages); i++)
         assert_int_equal(poll_page(o, &pages[i], NULL), 200);
     reading = (struct reading){0};
@@ -281,9 +283,9 @@ static void the_progress_of_a_file_causes_no_build(void **state)
     reading = (struct reading){0};
     assert_int_equal(poll_page(&o, &page, NULL), 204);
     const size_t of_one_poll = reading.rows;
-    suit_list_cache_set_backlog(o.page.board, 7);
+    suit_list_cache_set_unscreened_count(o.page.board, 7);
     ASSERT_NEWS(&o, &page, "尚余 7 笔");
-    o.page.figures.last.waiting = 5;
+    o.page.record_counts.cached_counts.unpublished = 5;
     ASSERT_NEWS(&o, &page, "其余 5 条");
     assert_int_equal(reading.rows, 5 * of_one_poll);
 }
@@ -364,7 +366,7 @@ static void changes_of_deadlines_and_people_show_at_the_next_poll(void **state)
     set_goer(&o, loan, o.reviewer.id);
     ASSERT_NEWS(&o, &page, "冯岚出庭");
     o.reviewer.is_disabled = true;
-    WRITE(&o, account_set(o.db, &o.reviewer));
+    WRITE(&o, account_update(o.db, &o.reviewer));
     ASSERT_NEWS(&o, &page, "未指定出庭人员");
     o.now.s += DAY_S;
     ASSERT_NEWS(&o, &page, "\"today\":\"2024-12-08\"");
@@ -381,7 +383,7 @@ static void changes_of_suits_show_at_the_next_poll(void **state)
     const int64_t    loan = add_loan(&o);
     struct open_page today = {.route = today_routes, .who = &o.reviewer};
     struct open_page reviews = {.route = review_routes, .who = &o.reviewer};
-    struct open_page filings = {.route = board_routes, .who = &o.officer};
+    struct open_page filings = {.route = filing_batch_routes, .who = &o.officer};
     ASSERT_NEWS(&o, &today, "\"reviews\":0");
     ASSERT_NEWS(&o, &reviews, "\"close\":{\"rows\":[]");
     ASSERT_NEWS(&o, &filings, "\"cases\":[]");
@@ -389,7 +391,7 @@ static void changes_of_suits_show_at_the_next_poll(void **state)
     ASSERT_NEWS(&o, &today, "\"reviews\":1");
     ASSERT_NEWS(&o, &reviews, s.reference);
     s.state = SUIT_APPROVED;
-    WRITE(&o, suit_set(o.db, &s));
+    WRITE(&o, suit_update(o.db, &s));
     ASSERT_NEWS(&o, &today, "\"reviews\":0");
     ASSERT_NEWS(&o, &reviews, "\"close\":{\"rows\":[]");
     ASSERT_NEWS(&o, &filings, s.reference);
@@ -405,20 +407,22 @@ static void changes_of_robots_and_restores_show_at_the_next_poll(void **state)
     struct open_page                         page = {.route = today_routes, .who = &o.officer};
     DEFER(robot_task_fini) struct robot_task task = add_robot_task(&o, loan, ROBOT_RUNNING);
     ASSERT_NEWS(&o, &page, "\"duties\":[]");
-    struct robot_question question = {.task_id = task.id, .at_ms = 1, .text = BYTES_LIT("?")};
+    struct robot_question_to_staff question = {
+        .task_id = task.id, .at_ms = 1, .text = BYTES_LIT("?")};
     WRITE(&o, robot_question_add(o.db, &question));
     ASSERT_NEWS(&o, &page, "robot_asks");
     task.state = ROBOT_STOPPED;
-    WRITE(&o, robot_task_set(o.db, &task));
+    WRITE(&o, robot_task_update(o.db, &task));
     ASSERT_NEWS(&o, &page, "robot_stopped");
-    DEFER(scanned_paper_fini)
-    struct scanned_paper scan = {.matter_id = loan, .state = SCANNED_OPEN};
-    assert_ok(buf_add_str(&scan.sealed, "sealed"));
-    WRITE(&o, scanned_paper_add(o.db, &scan, BYTES_LIT("file")));
+    DEFER(scanned_document_row_fini)
+    struct scanned_document_row scan = {.matter_id = loan, .state = SCANNED_OPEN};
+    assert_ok(buf_add_str(&scan.encrypted_data, "sealed"));
+    WRITE(&o, scanned_document_add(o.db, &scan, BYTES_LIT("file")));
     ASSERT_NEWS(&o, &page, "\"scans\"");
-    DEFER(found_filing_fini) struct found_filing found = {.reference = "F", .state = FOUND_FOREIGN};
-    assert_ok(buf_add_str(&found.status, "{}"));
-    WRITE(&o, found_filing_put(o.db, &found));
+    DEFER(unknown_court_filing_fini)
+    struct unknown_court_filing found = {.reference = "F", .state = FOUND_FOREIGN};
+    assert_ok(buf_add_str(&found.status_json, "{}"));
+    WRITE(&o, unknown_court_filing_put(o.db, &found));
     ASSERT_NEWS(&o, &page, "\"found\"");
     o.wants_import = true;
     ASSERT_NEWS(&o, &page, "set_back");
@@ -481,11 +485,11 @@ static void only_polls_wait_while_builds_exceed_their_share(void **state)
     struct open_page page = {.route = today_routes, .who = &o.officer};
     ASSERT_NEWS(&o, &page, "\"duties\":[]");
     set_hearing(&o, loan, "2024-12-20");
-    o.page.answers.paid_ms = INT64_MAX / 2;
+    o.page.answers.build_debt_until_ms = INT64_MAX / 2;
     assert_int_equal(poll_page(&o, &page, NULL), 204);
     page.mark[0] = 0;
     ASSERT_NEWS(&o, &page, "hearing.20241220");
-    o.page.answers.paid_ms = INT64_MAX / 2;
+    o.page.answers.build_debt_until_ms = INT64_MAX / 2;
     (void)strcpy(o.officer.branch, "二支行");
     ASSERT_NEWS(&o, &page, "\"duties\":[]");
 }

@@ -1,23 +1,23 @@
 /* Over seeded random lives of a loan, every page, list, letter and application that states a debt
  * states the same one, and acts on the same stage. The loan's page is the reference, and is itself
  * compared with sums that the test keeps. */
-#include "api/litigation/loan/loan_view.h"
+#include "api/litigation/loan/loan_detail_json.h"
 #include "api/litigation/progress/judgment_debt_view.h"
 #include "api/litigation/suit/suit_view.h"
-#include "api/people/phone_operations.h"
-#include "app/evidence/print_records.h"
+#include "api/people/customer_app_handlers.h"
+#include "app/evidence/export_loan_records.h"
 #include "app/litigation/lists/deadline_cache.h"
 #include "app/litigation/lists/suit_list_cache.h"
-#include "app/litigation/lists/suit_overview.h"
-#include "app/litigation/lists/suit_stage.h"
-#include "app/litigation/filing/party_debt.h"
-#include "app/litigation/history/history_json.h"
-#include "app/litigation/judged/enter_judgment.h"
-#include "app/litigation/judged/judged_debt.h"
-#include "app/litigation/judged/recoveries.h"
+#include "app/litigation/lists/loan_and_suit_overviews.h"
+#include "app/litigation/lists/determine_suit_stage.h"
+#include "app/litigation/filing/debt_shown_to_defendant.h"
+#include "app/litigation/history/loan_history_json.h"
+#include "app/litigation/judged/enter_judgment_details.h"
+#include "app/litigation/judged/judgment_debt_summary.h"
+#include "app/litigation/judged/print_recovered_payments.h"
 #include "app/litigation/motion/cosigned_suit.h"
-#include "app/litigation/notice/letter_delivery.h"
-#include "app/litigation/notice/letter_text.h"
+#include "app/litigation/notice/debtor_letter_delivery_state.h"
+#include "app/litigation/notice/compose_debtor_letter.h"
 #include "app/record/loan_text_encryption.h"
 #include "app/record/lookup_hash.h"
 #include "base/beijing.h"
@@ -131,7 +131,7 @@ static void read_loan_page(struct life *l)
     l->page = loan_page_json(&x->l, &l->facts, &x->officer, l->day);
     l->total = text_in(l->page, "loan/owed/total");
     DEFER(loaded_suit_fini)
-    struct loaded_suit loaded = loaded_suit_of(x->l.bank, x->l.db, &x->suit);
+    struct loaded_suit loaded = loaded_suit_init(x->l.bank, x->l.db, &x->suit);
     if (x->suit.id != 0) assert_ok(suit_stage_read(&loaded, "S", l->history, l->day, &standing));
     l->stage = standing.stage;
     stages_seen |= UINT64_C(1) << l->stage;
@@ -163,21 +163,22 @@ static void check_loan_page(struct life *l)
 /* Stores the history as the look at loans does, which itself can only count for the real day. */
 static void keep_history(struct life *l)
 {
-    const struct litigation   *in = &l->x->l;
-    DEFER(json_unref) json_t  *json = loan_history_encode(l->history);
-    DEFER(buf_fini) struct buf text = {0}, sealed = {0};
-    const int64_t              id = l->facts.matter_id;
+    const struct litigation_context *in = &l->x->l;
+    DEFER(json_unref) json_t        *json = loan_history_encode(l->history);
+    DEFER(buf_fini) struct buf       text = {0}, sealed = {0};
+    const int64_t                    id = l->facts.matter_id;
     assert_ok(json_add_text(json, &text));
     assert_ok(
         loan_text_encrypt(in->bank, in->db, id, CACHED_HISTORY_ABOUT, buf_bytes(&text), &sealed));
     assert_ok(db_begin(in->db));
     assert_ok(cached_history_put(
-        in->db, &(struct cached_history){.loan_id = id, .sealed = buf_bytes(&sealed)}));
+        in->db,
+        &(struct cached_loan_history){.loan_id = id, .encrypted_history = buf_bytes(&sealed)}));
     assert_ok(db_commit(in->db));
     assert_ok(overviews_rebuild_for_loan(in, id));
 }
 
-static enum gz_err check_duties(void *life, const struct listed_deadlines *loan)
+static enum gz_err check_duties(void *life, const struct loan_deadlines_view *loan)
 {
     char text[MONEY_TEXT_SIZE];
     expect_same(life, BY_TODAY, loan->owed.is_known ? money_encode(loan->owed.sum, text) : "");
@@ -191,7 +192,7 @@ static void check_lists(struct life *l)
     const struct permission_request all = {.act = ACT_SUIT_LIST};
     keep_history(l);
     assert_ok(deadline_cache_each(l->days, NULL, l->day, check_duties, l));
-    assert_ok(deadline_cache_debts(l->days, l->day, &debts));
+    assert_ok(deadline_cache_debts_json(l->days, l->day, &debts));
     assert_ok(suit_list_cache_load_stages(l->suits, l->days, l->day));
     assert_ok(suit_list_cache_write_json(l->suits, &all, debts, &text));
     DEFER(json_unref) json_t *list = json_loadb((const char *)text.p, text.n, 0, NULL);
@@ -214,10 +215,10 @@ static void check_suit_page(struct life *l)
     EXPECT(l,
            json_equal(json_object_get(page, "progress"), json_path_get(l->page, "loan/progress")));
     if (!l->is_decided || l->is_sold) return;
-    DEFER(judged_debt_fini) struct judged_debt debt = {0};
+    DEFER(judgment_debt_summary_fini) struct judgment_debt_summary debt = {0};
     DEFER(loaded_suit_fini)
-    struct loaded_suit loaded = loaded_suit_of(x->l.bank, x->l.db, &x->suit);
-    assert_ok(judged_debt_read(&x->l, &loaded, l->history, l->day, &debt));
+    struct loaded_suit loaded = loaded_suit_init(x->l.bank, x->l.db, &x->suit);
+    assert_ok(judgment_debt_summary_read(&x->l, &loaded, l->history, l->day, &debt));
     course = judgment_debt_view_json(&debt);
     expect_same(l, BY_COURSE, text_in(course, "owed/total"));
 }
@@ -245,9 +246,9 @@ static void check_letter_text(struct life *l, const json_t *letter)
 
 static void check_letters(struct life *l)
 {
-    DEFER(letter_loan_data_fini) struct letter_loan_data loan = {0};
+    DEFER(letter_loan_data_fini) struct loan_data_for_letters loan = {0};
     assert_ok(letter_loan_data_load(&l->x->l, l->facts.matter, l->day, &loan));
-    if (letter_needs_reason(&loan)) loan.reason = "提醒按调解书还款";
+    if (letter_lacks_required_reason(&loan)) loan.reason = "提醒按调解书还款";
     const bool is_refused = letter_loan_refusal_reason(&loan, NOTICE_DEMAND) != NULL;
     EXPECT(l, is_refused == (l->is_sold || l->is_cleared));
     for (size_t i = 0; !is_refused && i < json_array_size(loan.parties); i++) {
@@ -263,13 +264,14 @@ static void check_letters(struct life *l)
 /* The phone may say that it cannot tell a sum, but never another sum. */
 static void check_phone(struct life *l)
 {
-    DEFER(served_suit_fini) struct served_suit served = {0};
-    DEFER(json_unref) json_t                  *debt = NULL;
-    const struct served_person                 who = {.id_number = BYTES_LIT(LIN), .today = l->day};
-    assert_ok(served_suit_find(l->x->l.bank, l->x->l.db, l->facts.matter_id, &who, &served));
-    const struct loan_person        me = {PERSON_BORROWER, .id_number = who.id_number};
-    const struct loan_seen_by_party loan = {l->x->l.settings, &l->facts, &me, l->history, &served};
-    assert_ok(party_debt_read(&l->x->l, &loan, &debt));
+    DEFER(suit_served_on_defendant_fini) struct suit_served_on_defendant served = {0};
+    DEFER(json_unref) json_t                                            *debt = NULL;
+    const struct person_viewing_suit who = {.id_number = BYTES_LIT(LIN), .today = l->day};
+    assert_ok(
+        find_suit_served_on_defendant(l->x->l.bank, l->x->l.db, l->facts.matter_id, &who, &served));
+    const struct person_role_in_loan me = {PERSON_BORROWER, .id_number = who.id_number};
+    const struct loan_seen_by_party  loan = {l->x->l.settings, &l->facts, &me, l->history, &served};
+    assert_ok(defendant_debt_calculate_json(&l->x->l, &loan, &debt));
     const char *told = text_in(debt, "owed/today");
     if (told[0] != 0 || l->given > 0) expect_same(l, BY_PHONE, told);
 }
@@ -277,15 +279,15 @@ static void check_phone(struct life *l)
 /* Once the borrower has a decision, the row of his loan has its sum in place of the books'. */
 static void check_phone_home(struct life *l)
 {
-    const struct litigation  *in = &l->x->l;
-    DEFER(json_unref) json_t *home = NULL;
-    struct page_call          call = {.now = beijing_midnight(l->day)};
-    uint8_t                   person[PERSON_HASH_SIZE];
-    for (bool did = true; did;) assert_ok(loan_people_index_next_loan(in->bank, in->db, &did));
+    const struct litigation_context *in = &l->x->l;
+    DEFER(json_unref) json_t        *home = NULL;
+    struct page_call                 call = {.now = beijing_midnight(l->day)};
+    uint8_t                          person[PERSON_HASH_SIZE];
+    for (bool did = true; did;) assert_ok(person_index_update_next_loan(in->bank, in->db, &did));
     lookup_hash_person(in->bank, BYTES_LIT(LIN), person);
     text_to_hex((struct bytes){person, sizeof person}, call.who.name);
-    assert_ok(phone_get_home(&(struct phone_request_context){in->bank, in->db, in->settings}, &call,
-                             &home));
+    assert_ok(customer_app_get_home_page(
+        &(struct customer_app_request){in->bank, in->db, in->settings}, &call, &home));
     EXPECT(l, json_array_size(json_object_get(home, "loans")) == 1);
     EXPECT(l, (json_path_get(home, "loans/0/judged") != NULL) == l->is_decided);
     if (l->is_decided) expect_same(l, BY_PHONE_HOME, text_in(home, "loans/0/judged/owed"));
@@ -297,17 +299,17 @@ static void check_phone_home(struct life *l)
 /* The text of the printed 还款明细 without blanks and commas. */
 static void read_statement(struct life *l, char text[STATEMENT_SIZE])
 {
-    const struct litigation              *in = &l->x->l;
-    const struct recoveries_section_input loan = {in, l->facts.matter_id, l->day};
-    const struct record_export_request    p = {in->bank,
-                                               in->db,
-                                               in->fonts,
-                                               &l->facts,
-                                               BYTES_LIT(PRINT_REPAYMENTS),
-                                               recoveries_closing_section(&loan)};
-    DEFER(buf_fini) struct buf            pdf = {0}, why = {0};
-    char                                  path[] = "/tmp/statement-XXXXXX", command[128];
-    const int                             fd = mkstemp(path);
+    const struct litigation_context            *in = &l->x->l;
+    const struct recovered_payments_print_input loan = {in, l->facts.matter_id, l->day};
+    const struct record_export_request          p = {in->bank,
+                                                     in->db,
+                                                     in->fonts,
+                                                     &l->facts,
+                                                     BYTES_LIT(PRINT_REPAYMENTS),
+                                                     make_recovered_payments_section(&loan)};
+    DEFER(buf_fini) struct buf                  pdf = {0}, why = {0};
+    char                                        path[] = "/tmp/statement-XXXXXX", command[128];
+    const int                                   fd = mkstemp(path);
     assert_ok(records_export_pdf(&p, &pdf, &why));
     assert_int_equal(write(fd, pdf.p, pdf.n), (ssize_t)pdf.n);
     (void)close(fd);
@@ -385,21 +387,22 @@ static void enter_step(struct life *l, judgment_form_builder *form_of_step,
                        enum gz_err (*step)(struct judgment_entry_request *), const char *typed)
 {
     struct sued                    *x = l->x;
-    const struct permission_request permit = account_permission_query(&x->officer, ACT_SUIT_ENTER);
-    DEFER(json_unref) json_t       *said = json_of_quoted(typed);
-    DEFER(judged_debt_fini) struct judged_debt debt = {0};
-    DEFER(buf_fini) struct buf                 why = {0};
-    const json_t                              *field;
-    size_t                                     i;
+    const struct permission_request permit =
+        account_build_permission_request(&x->officer, ACT_SUIT_ENTER);
+    DEFER(json_unref) json_t                                      *said = json_of_quoted(typed);
+    DEFER(judgment_debt_summary_fini) struct judgment_debt_summary debt = {0};
+    DEFER(buf_fini) struct buf                                     why = {0};
+    const json_t                                                  *field;
+    size_t                                                         i;
     read_loan_page(l);
     DEFER(loaded_suit_fini)
-    struct loaded_suit loaded = loaded_suit_of(x->l.bank, x->l.db, &x->suit);
-    assert_ok(judged_debt_read(&x->l, &loaded, l->history, l->day, &debt));
+    struct loaded_suit loaded = loaded_suit_init(x->l.bank, x->l.db, &x->suit);
+    assert_ok(judgment_debt_summary_read(&x->l, &loaded, l->history, l->day, &debt));
     struct judgment_entry_request entering = {
         .by = {x->l.bank, x->l.db, &x->officer, &permit, clock_now()},
         .suit = {.history = l->history, .reference = "S", .debt = &debt, .today = l->day},
         .loan_id = x->suit.matter_id,
-        .said = said,
+        .form = said,
         .why = &why};
     DEFER(json_unref) json_t *form = judgment_form_fields_json(form_of_step, &entering.suit);
     json_array_foreach(form, i, field)
@@ -413,7 +416,7 @@ static void recover_money(struct life *l, int64_t amount_fen)
     char typed[128], sum[MONEY_TEXT_SIZE];
     (void)snprintf(typed, sizeof typed, "{'on':'%s','amount':'%s','way':'法院执行款'}", l->today,
                    money_encode(money_of_fen(amount_fen), sum));
-    enter_step(l, judgment_form_ask_transfer, enter_received_transfer, typed);
+    enter_step(l, judgment_form_define_money_received, enter_received_enforcement_money, typed);
     l->paid_since += amount_fen;
     l->recovered += amount_fen;
 }
@@ -444,12 +447,12 @@ static void decide_suit(struct life *l, enum outcome outcome)
     expect_letter_overtaken(l);
     check_all_readers(l);
     if (outcome == SETTLED)
-        enter_step(l, judgment_form_ask_settlement, enter_settlement,
+        enter_step(l, judgment_form_define_settlement, enter_court_settlement,
                    "{" LESS ",'fee':'0','runs':'不再计息','delay':'照计',"
                    "'on_default':'只能执行到期的各期',"
                    "'instalments':'2025-04-30 30000\\n2025-05-30 50000'}");
     else
-        enter_step(l, judgment_form_ask_judgment, enter_judgment,
+        enter_step(l, judgment_form_define_judgment, enter_judgment,
                    outcome == JUDGED_IN_PART ? "{" LESS ",'fee':'0','runs':'不再计息'}"
                                              : "{'fee':'0'}");
     /* The judgment in full is for the claim's sums, which do not allow for later payments. */

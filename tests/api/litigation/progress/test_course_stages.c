@@ -1,5 +1,5 @@
 /* The stages of a suit, from what was entered and from a docket. */
-#include "api/litigation/progress/progress_stages.h"
+#include "api/litigation/progress/suit_progress_stages.h"
 
 #include "app/litigation/entering_fixture.h"
 #include "held_fixture.h"
@@ -17,17 +17,17 @@ static json_t *stages_of(const struct desk *d, const struct account *who, const 
     DEFER(json_unref) json_t *held = json_of_quoted(text), *papers = json_of_quoted("{'aa':2}");
     DEFER(loan_deadlines_fini) struct loan_deadlines days = desk_read(d);
     /* As if it had been drafted here, and so had a page. */
-    DEFER(suit_on_file_fini) struct suit_on_file     court_has = {0};
+    DEFER(suit_as_filed_fini) struct suit_as_filed   court_has = {0};
     assert_ok(held_of_json(held, &court_has));
     POOL_EACH(suit, days.history->suits)
         if (strcmp(suit->reference, d->suit) == 0) suit->is_entered = false;
-    return progress_stages_json(
-        &(struct progress_source){.offer = {&days, who, NULL},
-                                  .reference = d->suit,
-                                  .held = docket == NULL ? NULL : &court_has,
-                                  .docket = court_has.status.course.docket,
-                                  .papers = papers,
-                                  .goer = &nobody});
+    return suit_progress_stages_json(
+        &(struct suit_progress_inputs){.action_context = {&days, who, NULL},
+                                       .reference = d->suit,
+                                       .court_record = docket == NULL ? NULL : &court_has,
+                                       .docket = court_has.status.progress.docket,
+                                       .document_numbers = papers,
+                                       .attendee = &nobody});
 }
 
 /* These members of each, a line for each. */

@@ -1,11 +1,11 @@
 /* The court's operative part fills in the officer's form, and counts once he has accepted it. The
  * suit claims 308,778.04 through 30 September 2026. */
-#include "app/litigation/history/court_operative_part.h"
+#include "app/litigation/history/court_sent_operative_part.h"
 
-#include "api/litigation/progress/judged_stages.h"
+#include "api/litigation/progress/post_judgment_stages.h"
 #include "app/litigation/judged_fixture.h"
 #include "base/text.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 
 #define CLAIM                                                                                      \
     "{'notes':[{'no':'JJ-1'}],'claim':{'cutoff':'2026-10-01'},'result':{'principal':'300000.00',"  \
@@ -64,21 +64,22 @@ static void add_to_docket(const struct judged_desk *d, json_t *entry)
 /* The judge confirms the first example with these changes at this hour, and the bank fetches it. */
 static void confirm(const struct judged_desk *d, int hour, const char *changes)
 {
-    DEFER(filing_fini) struct filing           f = {0};
-    DEFER(court_paper_fini) struct court_paper paper = {.slot = "operative_part", .name = "a.json"};
-    DEFER(json_unref) json_t                  *part = json_of_quoted(FIRST_EXAMPLE);
-    const struct litigation                    l = litigation_of(d);
+    DEFER(filing_fini) struct filing f = {0};
+    DEFER(court_document_fini)
+    struct court_document           paper = {.slot = "operative_part", .name = "a.json"};
+    DEFER(json_unref) json_t       *part = json_of_quoted(FIRST_EXAMPLE);
+    const struct litigation_context l = litigation_of(d);
     assert_int_equal(json_object_update_new(part, json_of_quoted(changes)), 0);
     char *text = json_dumps(part, 0);
     assert_ok(filing_get(l.db, BYTES_LIT("S"), &f));
-    assert_ok(court_paper_encrypt(l.bank, l.db, &f, bytes_str(text), &paper));
+    assert_ok(court_issued_document_encrypt(l.bank, l.db, &f, bytes_str(text), &paper));
     free(text);
     assert_ok(db_begin(l.db));
-    assert_ok(court_paper_add(l.db, &paper));
+    assert_ok(court_document_add(l.db, &paper));
     assert_ok(db_commit(l.db));
     add_to_docket(d, json_pack("{s:s, s:o, s:i, s:[{s:o}]}", "code", "operative", "at",
                                json_sprintf("2026-12-22T%d:00:00+08:00", hour), "days", 10, "files",
-                               "sm3", json_of_hash(paper.content)));
+                               "sm3", json_of_hash(paper.sm3)));
 }
 
 /* A new reference. */
@@ -86,13 +87,14 @@ static json_t *judgment_stage(struct judged_desk *d)
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
     DEFER(json_unref) json_t                        *stages = json_array();
-    const struct litigation                          l = litigation_of(d);
-    const struct permission_request permit = account_permission_query(&d->officer, ACT_SUIT_READ);
-    const struct date               today = day_of_text(d->today);
+    const struct litigation_context                  l = litigation_of(d);
+    const struct permission_request                  permit =
+        account_build_permission_request(&d->officer, ACT_SUIT_READ);
+    const struct date today = day_of_text(d->today);
     read_debt(d);
     assert_ok(loan_deadlines_read(&l, &permit, d->sued.suit.matter_id, today, &loan));
-    assert_ok(judged_stages_add(
-        &(struct judged_stage_context){
+    assert_ok(post_judgment_append_stages(
+        &(struct post_judgment_context){
             {"S", d->history, &d->debt, today}, &loan, &d->officer, l.db},
         stages));
     return json_incref(json_array_get(stages, json_array_size(stages) - 1));
@@ -118,17 +120,17 @@ static void the_accepted_judgment_gives_the_debt_of_the_specification(void **sta
     confirm(&d, 10, "{}");
     assert_stage_has(&d, "\"name\":\"采用法院判项\"");
     assert_true(is_due(&d));
-    assert_int_equal(d.debt.counted.basis, DEBT_UNKNOWN);
+    assert_int_equal(d.debt.calculated.basis, DEBT_UNKNOWN);
     take_step(&d, enter_judgment, "{}");
     assert_false(is_due(&d));
-    assert_int_equal(days_since_1970_or_zero(d.debt.counted.effective_on),
+    assert_int_equal(days_since_1970_or_zero(d.debt.calculated.effective_on),
                      days_since_1970_or_zero(day_of_text("2027-01-06")));
-    assert_int_equal(days_since_1970_or_zero(d.debt.counted.pay_by),
+    assert_int_equal(days_since_1970_or_zero(d.debt.calculated.pay_by),
                      days_since_1970_or_zero(day_of_text("2027-01-18")));
     assert_int_equal(d.debt.owed.total, 31929486);
     assert_int_equal(d.debt.owed.interest - 369750 - 500250 - 7804, 831182);
-    assert_int_equal(d.debt.owed.delay, 220500);
-    assert_false(d.debt.is_less);
+    assert_int_equal(d.debt.owed.delay_interest, 220500);
+    assert_false(d.debt.is_less_than_claimed);
     assert_int_equal(d.history->checks.n, 0);
 
     confirm(&d, 11, "{'fee':{'total':'2965.84','defendants':'2965.84','direct':true}}");
@@ -181,7 +183,8 @@ static void a_difference_that_remains_goes_to_the_reviewer(void **state)
     assert_int_equal(d.history->checks.n, 0);
     take_step(&d, enter_judgment, "{'replaces':true,'compound':'78.04','interest_rate':''}");
     assert_false(is_due(&d));
-    const struct verification_item *check = verification_item_find(d.history, CHECK_PART, d.record);
+    const struct discrepancy_to_verify *check =
+        discrepancy_find_in_history(d.history, CHECK_OPERATIVE_PART, d.record);
     assert_non_null(check);
     assert_string_equal(check->says,
                         "复利：法院为 0.00 元，本行登记为 78.04 元。后续利息与法院的判项不同。");
@@ -197,17 +200,17 @@ static void a_struck_settlement_gives_no_terms_to_a_later_judgment(void **state)
     set_status(&d.sued, COURT_KNOWS_ALL,
                "{'state':'accepted'," CASE_NUMBER ",'received_at':'2026-10-09T10:00:00+08:00',"
                "'docket':[" REGISTERED "," MEDIATION_STEP "]}");
-    take_step(&d, enter_settlement, "{'penalty':'0','days':'30','delay':'照计'}");
+    take_step(&d, enter_court_settlement, "{'penalty':'0','days':'30','delay':'照计'}");
     assert_false(is_due(&d));
     add_to_docket(&d, json_of_quoted(STRUCK_MEDIATION));
     add_to_docket(&d, json_of_quoted(JUDGMENT_STEP));
     assert_true(is_due(&d));
-    assert_int_equal(d.debt.counted.basis, DEBT_UNKNOWN);
+    assert_int_equal(d.debt.calculated.basis, DEBT_UNKNOWN);
     assert_stage_has(&d, "\"name\":\"全部支持\"");
     confirm(&d, 10, "{}");
     take_step(&d, enter_judgment, "{}");
     assert_false(is_due(&d));
-    assert_int_equal(d.debt.part->sums.penalty, 500250);
+    assert_int_equal(d.debt.operative_part->sums.penalty, 500250);
 }
 
 /* The fee is 5,931.66595 before it is rounded. */

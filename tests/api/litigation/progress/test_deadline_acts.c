@@ -7,7 +7,7 @@ static json_t *page_of_days(const struct desk *d, const struct loan_deadlines *d
                             const struct account *who)
 {
     json_t *page;
-    assert_ok(deadline_view_json(&(struct litigation){.db = d->loan.b->f.db}, NULL,
+    assert_ok(deadline_view_json(&(struct litigation_context){.db = d->loan.b->f.db}, NULL,
                                  &(struct deadline_action_context){days, who, NULL}, &page));
     return page;
 }
@@ -41,7 +41,7 @@ static void send_form(struct desk *d, const json_t *act)
         json_object_set_new(said, key,
                             json_string(strcmp(key, "until") == 0 ? "2027-01-04" : d->today));
     }
-    if (desk_send(d, &d->officer, enter_event, said, SCAN) != GZ_OK)
+    if (desk_send(d, &d->officer, enter_manual_loan_event, said, SCAN) != GZ_OK)
         fail_msg("%s: %s", json_member_str(act, "key"), d->why);
 }
 
@@ -154,13 +154,13 @@ static json_t *after_withdrawal(const struct desk *d)
 
 static enum gz_err check_withdrawal(const struct desk *d)
 {
-    DEFER(json_unref) json_t  *settings = json_object();
-    DEFER(buf_fini) struct buf why = {0};
-    const struct litigation    l = {
-           .bank = &d->loan.b->f.bank, .db = d->loan.b->f.db, .settings = settings};
+    DEFER(json_unref) json_t       *settings = json_object();
+    DEFER(buf_fini) struct buf      why = {0};
+    const struct litigation_context l = {
+        .bank = &d->loan.b->f.bank, .db = d->loan.b->f.db, .settings = settings};
     struct suit s = {.matter_id = id_of_loan(d->loan)};
     (void)snprintf(s.reference, sizeof s.reference, "%s", d->suit);
-    return suit_progress_check_withdrawal(&l, &s, &why);
+    return suit_check_withdrawal_allowed(&l, &s, &why);
 }
 
 static void a_suit_whose_end_is_unknown_asks_for_it(void **state)
@@ -168,7 +168,7 @@ static void a_suit_whose_end_is_unknown_asks_for_it(void **state)
     struct desk d = desk_open(state, "2026-07-01");
     desk_enter(&d, "filed", "2026-01-05", "");
     DEFER(loan_deadlines_fini) struct loan_deadlines days = desk_read(&d);
-    loan_history_add_suit(days.history, d.suit)->is_end_unknown = true;
+    loan_history_get_or_add_suit(days.history, d.suit)->is_end_unknown = true;
     DEFER(json_unref)
     json_t       *page = page_of_days(&d, &days, &d.officer);
     const json_t *acts = json_object_get(json_array_get(json_object_get(page, "asks"), 0), "acts");

@@ -1,14 +1,14 @@
 /* From a docket, what staff enter and the loan's repayments to what is owed under a judgment. */
-#include "app/litigation/judged/judged_debt.h"
+#include "app/litigation/judged/judgment_debt_summary.h"
 
 #include "api/litigation/progress/judgment_debt_view.h"
 #include "app/litigation/history_fixture.h"
 #include "app/litigation/judged_fixture.h"
 #include "app/litigation/history/debt_json.h"
-#include "app/litigation/history/judgment_money.h"
-#include "app/litigation/notice/letter_text.h"
-#include "app/litigation/deadline/deadline_rows.h"
-#include "app/litigation/correction/suit_changes.h"
+#include "app/litigation/history/money_received_for_suit.h"
+#include "app/litigation/notice/compose_debtor_letter.h"
+#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/correction/suit_changes_since_draft.h"
 #include "app/record/loan_text_encryption.h"
 #include "host/json_path.h"
 #include "store/litigation/motion_row.h"
@@ -45,9 +45,9 @@ static bool has_row(struct judged_desk *d, const char *code)
 {
     DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
     read_debt(d);
-    assert_ok(deadline_rows_of(d->history, day_of_text(d->today), NULL, &rows));
+    assert_ok(deadline_rows_calculate(d->history, day_of_text(d->today), NULL, &rows));
     POOL_EACH(row, rows)
-        if (strcmp(row->words->code, code) == 0) return true;
+        if (strcmp(row->wording->api_name, code) == 0) return true;
     return false;
 }
 
@@ -61,9 +61,9 @@ static void assert_refused(struct judged_desk *d, judged_step step, const char *
 /* The text of today's demand on the borrower, or why none is written. */
 static void assert_letter_says(struct judged_desk *d, const char *words)
 {
-    DEFER(letter_loan_data_fini) struct letter_loan_data loan = {0};
-    DEFER(json_unref) json_t                            *letter = NULL;
-    const struct litigation                              l = litigation_of(d);
+    DEFER(letter_loan_data_fini) struct loan_data_for_letters loan = {0};
+    DEFER(json_unref) json_t                                 *letter = NULL;
+    const struct litigation_context                           l = litigation_of(d);
     read_debt(d);
     assert_ok(letter_loan_data_load(&l, d->history->id, day_of_text(d->today), &loan));
     const struct letter_compose_request order = {NOTICE_DEMAND, json_array_get(loan.parties, 0),
@@ -81,8 +81,9 @@ static void store_entry(struct judged_desk *d, const char *kind, const char *quo
 {
     DEFER(buf_fini) struct buf      why = {0};
     DEFER(json_unref) json_t       *fields = json_of_quoted(quoted);
-    const struct litigation         l = litigation_of(d);
-    const struct permission_request permit = account_permission_query(&d->officer, ACT_SUIT_ENTER);
+    const struct litigation_context l = litigation_of(d);
+    const struct permission_request permit =
+        account_build_permission_request(&d->officer, ACT_SUIT_ENTER);
     const struct manual_record_context by = {l.bank, l.db, &d->officer, &permit, clock_now()};
     const struct manual_loan_record    a = {
            .loan_id = d->sued.suit.matter_id, .kind = kind, .fields = fields};
@@ -99,13 +100,13 @@ static void no_sum_is_judged_before_somebody_enters_it(void **state)
     assert_debt(&d, "asked/total", "107980.00");
     assert_debt(&d, "owed/total", "");
     assert_string_equal(suit_fact(&d, "part_due_on"), "2025-05-06");
-    take_step(&d, enter_judgment_in_full, "{}");
+    take_step(&d, enter_judgment_granting_full_claim, "{}");
     assert_string_equal(suit_fact(&d, "part_due_on"), "");
     assert_debt(&d, "is_less", "false");
     assert_debt(&d, "liable/1/part", "joint");
     assert_debt(&d, "pay_by", "");
     assert_debt(&d, "owed/total", "111499.87"); /* with the fee, and 70 days */
-    assert_refused(&d, enter_judgment_in_full, "{}", "请刷新页面");
+    assert_refused(&d, enter_judgment_granting_full_claim, "{}", "请刷新页面");
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(IN_FORCE));
     d.today = "2025-06-23";
     assert_debt(&d, "pay_by", "2025-06-13");
@@ -118,8 +119,8 @@ static void no_sum_is_judged_before_somebody_enters_it(void **state)
 static void add_amendment(const struct judged_desk *d, const char *reference,
                           enum motion_state state, const char *quoted)
 {
-    const struct litigation    l = litigation_of(d);
-    DEFER(buf_fini) struct buf text = {0};
+    const struct litigation_context l = litigation_of(d);
+    DEFER(buf_fini) struct buf      text = {0};
     DEFER(motion_row_fini)
     struct motion_row row = {.suit_id = d->sued.suit.id,
                              .kind = "amendment",
@@ -166,7 +167,7 @@ static void what_was_asked_is_what_the_court_last_had(void **state)
     assert_debt(&d, "asked/counted_until", "2025-03-31");
     add_filing(&d.sued, "A4", "{}", STATUS("received", "04-03", ""));
     assert_debt(&d, "asked/is_unsure", "true");
-    assert_refused(&d, enter_judgment_in_full, "{}", "逐项登记");
+    assert_refused(&d, enter_judgment_granting_full_claim, "{}", "逐项登记");
 }
 
 static void a_wrong_part_is_refused_and_an_entered_one_corrected(void **state)
@@ -208,11 +209,11 @@ static void a_second_instance_takes_the_place_of_the_first(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-09-10", DOCKET(JUDGED));
     take_step(&d, enter_judgment, "{'costs':'0'}");
-    assert_refused(&d, enter_judgment_upheld, "{}", "二审");
+    assert_refused(&d, enter_judgment_upheld_on_appeal, "{}", "二审");
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(JUDGED "," ENTRY("appeal_decision", "09-01", "")));
     assert_debt(&d, "given/total", "");
     assert_string_equal(suit_fact(&d, "part_due_on"), "2025-09-01");
-    take_step(&d, enter_judgment_upheld, "{}");
+    take_step(&d, enter_judgment_upheld_on_appeal, "{}");
     assert_debt(&d, "given/total", "104980.00");
     take_step(&d, revoke_judgment_entry, "{'record':true,'reason':'改判了'}");
     take_step(&d, enter_judgment, "{'costs':'2000'}");
@@ -233,12 +234,12 @@ static void a_settlement_falls_due_by_instalments(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-07-10", DOCKET(AGREED));
     assert_debt(&d, "paper", "民事调解书");
-    assert_refused(&d, enter_judgment_in_full, "{}", "逐项登记");
-    assert_refused(&d, enter_settlement, PLAN("2025-06-30 50000"), "合计50,000.00元");
-    assert_refused(&d, enter_settlement, PLAN("2025-06-30 1\\n下月 2"),
+    assert_refused(&d, enter_judgment_granting_full_claim, "{}", "逐项登记");
+    assert_refused(&d, enter_court_settlement, PLAN("2025-06-30 50000"), "合计50,000.00元");
+    assert_refused(&d, enter_court_settlement, PLAN("2025-06-30 1\\n下月 2"),
                    "“分期”第 2 行的“日期”日期格式有误");
-    assert_refused(&d, enter_settlement, PLAN("2025-06-30 1\\n2025-06-30 2"), "先后");
-    take_step(&d, enter_settlement, PLAN("2025-06-30 50,000\\r\\n\\r\\n2025-12-31　57980"));
+    assert_refused(&d, enter_court_settlement, PLAN("2025-06-30 1\\n2025-06-30 2"), "先后");
+    take_step(&d, enter_court_settlement, PLAN("2025-06-30 50,000\\r\\n\\r\\n2025-12-31　57980"));
     assert_debt(&d, "due", "50078.79"); /* ten days on what of it is no interest */
     record_repayment(d.sued.loan, "2025-06-30", "45020.00", "4980.00", "");
     assert_debt(&d, "due", "0.00");
@@ -250,10 +251,10 @@ static void assert_enforceable_until(struct judged_desk *d, const char *day)
     DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
     struct date                                    latest = {0};
     read_debt(d);
-    assert_ok(deadline_rows_of(d->history, day_of_text(d->today), NULL, &rows));
+    assert_ok(deadline_rows_calculate(d->history, day_of_text(d->today), NULL, &rows));
     POOL_EACH(row, rows)
         if (row->code == LAST_DAY_ENFORCE) latest = row->latest;
-    assert_string_equal(day_text(latest).text, day);
+    assert_string_equal(iso_date_text_of(latest).text, day);
 }
 
 static void the_time_to_enforce_follows_the_days_of_the_operative_part(void **state)
@@ -269,7 +270,7 @@ static void the_time_to_enforce_runs_from_the_last_instalment(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-07-10", DOCKET(AGREED));
     assert_enforceable_until(&d, "2027-05-06");
-    take_step(&d, enter_settlement, PLAN("2027-06-30 50000\\n2029-06-29 57980"));
+    take_step(&d, enter_court_settlement, PLAN("2027-06-30 50000\\n2029-06-29 57980"));
     assert_enforceable_until(&d, "2031-06-30");
 }
 
@@ -277,7 +278,7 @@ static void instalments_count_where_a_settlement_fixes_the_interest_ahead(void *
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-07-10", DOCKET(AGREED));
     take_step(
-        &d, enter_settlement,
+        &d, enter_court_settlement,
         "{'counted_until':'2025-12-31','fee':'0','delay':'照计','on_default':'其余各期一并到期',"
         "'instalments':'2025-06-30 50000\\n2025-12-31 57980'}");
     assert_debt(&d, "due", "108160.25");
@@ -290,7 +291,7 @@ static void instalments_count_where_a_settlement_fixes_the_interest_ahead(void *
 static void the_borrowers_bankruptcy_stops_all_interest(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-08-20", DOCKET(IN_FORCE));
-    take_step(&d, enter_judgment_in_full, "{}");
+    take_step(&d, enter_judgment_granting_full_claim, "{}");
     record_on(d.sued.loan, "2025-06-20", "loan.status", "'status':'破产受理','party.name':'周建'");
     assert_debt(&d, "liable/1/bankrupt_on", "2025-06-20");
     assert_debt(&d, "owed/daily", "33.17");
@@ -316,7 +317,7 @@ static void what_a_guarantor_pays_uses_up_his_limit(void **state)
     assert_debt(
         &d, "orders/2",
         "周建对上述债务在最高额30,000.00元内承担连带清偿责任，扣除其已经支付的，尚余10,000.00元。");
-    take_step(&d, enter_received_transfer,
+    take_step(&d, enter_received_enforcement_money,
               "{'on':'2025-06-10','amount':'12000','way':'" COSTS_FROM_PAYER "','party':'周建'}");
     assert_debt(&d, "recovered", "37000.00");
     assert_debt(&d, "liable/1/max_left", "0.00");
@@ -335,19 +336,20 @@ static void money_counts_once_and_ends_the_debt(void **state)
     assert_debt(&d, "recovered", "1000.00");
     assert_debt(&d, "came_in/0/by", "周建");
     assert_debt(&d, "remitted", "20.00");
-    assert_refused(&d, enter_received_transfer,
+    assert_refused(&d, enter_received_enforcement_money,
                    "{'on':'2025-08-21','amount':'1','way':'法院执行款'}", "晚于今日");
-    take_step(&d, enter_received_transfer,
+    take_step(&d, enter_received_enforcement_money,
               "{'on':'2025-08-01','amount':'50000','way':'法院执行款'}");
-    assert_refused(&d, enter_received_transfer,
+    assert_refused(&d, enter_received_enforcement_money,
                    "{'on':'2025-08-01','amount':'50000','way':'法院执行款'}", "一笔相同的款项");
     record_repayment(d.sued.loan, "2025-08-04", "44000.00", "540.00", "");
     assert_debt(&d, "recovered", "51000.00");
-    (void)snprintf(d.record, sizeof d.record, "%s", d.debt.came_in.all[1].booked.all[0].record);
+    (void)snprintf(d.record, sizeof d.record, "%s",
+                   d.debt.received.all[1].matching_repayments.all[0].record);
     take_step(&d, mark_repayment_not_duplicate, "{'record':true}");
     assert_debt(&d, "owed/total", "14900.00");
     assert_true(has_row(&d, "enforce"));
-    take_step(&d, enter_received_transfer,
+    take_step(&d, enter_received_enforcement_money,
               "{'on':'2025-08-20','amount':'15000','way':'法院执行款'}");
     assert_debt(&d, "paid_on", "2025-08-20");
     assert_debt(&d, "overpaid", "100.00");
@@ -365,7 +367,7 @@ static void money_counts_once_and_ends_the_debt(void **state)
 static void a_loan_that_the_books_have_settled_is_not_pressed_for_the_fee(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-08-20", DOCKET(IN_FORCE));
-    take_step(&d, enter_judgment_in_full, "{}");
+    take_step(&d, enter_judgment_granting_full_claim, "{}");
     record_repayment(d.sued.loan, "2025-08-01", "100000.00", "7400.00", ",'balance':'0.00'");
     assert_debt(&d, "is_paid", "false");
     assert_string_equal(suit_fact(&d, "enforce_from"), "");
@@ -375,9 +377,11 @@ static void leads_are_added_and_struck(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-08-20", DOCKET(IN_FORCE));
     take_step(&d, enter_judgment, "{'liable.2':'不承担责任'}");
-    assert_refused(&d, enter_asset_lead, "{'party':'周建','lead':'一辆车'}", "“财产所有人”");
-    take_step(&d, enter_asset_lead, "{'party':'林晓岚','lead':'一辆车'}");
-    assert_refused(&d, enter_asset_lead, "{'party':'林晓岚','lead':'一辆车 '}", "该线索已登记");
+    assert_refused(&d, enter_tip_on_debtor_assets, "{'party':'周建','lead':'一辆车'}",
+                   "“财产所有人”");
+    take_step(&d, enter_tip_on_debtor_assets, "{'party':'林晓岚','lead':'一辆车'}");
+    assert_refused(&d, enter_tip_on_debtor_assets, "{'party':'林晓岚','lead':'一辆车 '}",
+                   "该线索已登记");
     assert_debt(&d, "leads/0/says", "一辆车");
     take_step(&d, revoke_judgment_entry, "{'record':true,'reason':'卖了'}");
     assert_refused(&d, revoke_judgment_entry, "{'record':true,'reason':'卖了'}", "请刷新页面");
@@ -406,9 +410,9 @@ static void no_system_sends_in_the_name_of_the_pages(void **state)
 static bool has_changes(const struct judged_desk *d, uint64_t seq)
 {
     DEFER(suit_changes_fini) struct suit_changes c = {0};
-    const struct litigation                      l = litigation_of(d);
-    DEFER(loaded_suit_fini) struct loaded_suit   s = loaded_suit_of(l.bank, l.db, &d->sued.suit);
-    assert_ok(suit_changes_since(&l, &s, seq, &c));
+    const struct litigation_context              l = litigation_of(d);
+    DEFER(loaded_suit_fini) struct loaded_suit   s = loaded_suit_init(l.bank, l.db, &d->sued.suit);
+    assert_ok(suit_changes_find_since_record(&l, &s, seq, &c));
     return c.rows != NULL;
 }
 
@@ -571,13 +575,14 @@ static void a_suit_from_the_counter_adds_its_costs(void **state)
               "'note_no':'JJ-1','instalment':'1','due_date':'2024-06-03','principal':'100000.00',"
               "'interest':'940.00'");
     read_debt(&d);
-    const int64_t before = money_fen(debt_total(d.history, NULL, d.history->day).sum);
+    const int64_t before = money_fen(debt_total_owed_on_day(d.history, NULL, d.history->day).sum);
     store_entry(&d, ENTERED_KIND,
                 "{'event':'filed','title':'已在窗口起诉','suit':'S','occurred_at':'2025-03-03',"
                 "'parties':'林晓岚'}");
     read_debt(&d);
-    assert_true(before > 0 && loan_history_suit(d.history, "S")->is_at_counter);
-    assert_int_equal(money_fen(debt_total(d.history, NULL, d.history->day).sum), before + 300000);
+    assert_true(before > 0 && loan_history_suit_by_reference(d.history, "S")->is_at_counter);
+    assert_int_equal(money_fen(debt_total_owed_on_day(d.history, NULL, d.history->day).sum),
+                     before + 300000);
 }
 
 static void damages_and_a_limit_on_principal_are_named_so(void **state)
@@ -600,9 +605,9 @@ static void a_late_settlement_is_not_paid_off(void **state)
     "'runs':'不再计息','instalments':'2026-04-30 40000\\n2026-06-30 60000',"                   \
     "'on_default':'其余各期一并到期','delay':'不计，另有违约责任'" more "}"
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2026-12-21", AGREED_2026);
-    take_step(&d, enter_settlement, LATE(""));
+    take_step(&d, enter_court_settlement, LATE(""));
     record_repayment(d.sued.loan, "2026-04-30", "40000.00", "0.00", "");
-    take_step(&d, enter_received_transfer,
+    take_step(&d, enter_received_enforcement_money,
               "{'on':'2026-09-30','amount':'60000','way':'法院执行款'}");
     assert_debt(&d, "is_paid", "false");
     assert_debt(&d, "is_penalty_open", "true");
@@ -610,15 +615,16 @@ static void a_late_settlement_is_not_paid_off(void **state)
     assert_letter_says(&d, "违约责任尚未登记");
     (void)snprintf(d.record, sizeof d.record, "%s",
                    judgment_current_operative_part(d.history, "S")->record);
-    take_step(&d, enter_settlement, LATE(AGAIN ",'late_rate':'12%','late_from':'2025-12-23'"));
+    take_step(&d, enter_court_settlement,
+              LATE(AGAIN ",'late_rate':'12%','late_from':'2025-12-23'"));
     assert_debt(&d, "due", "7326.67");
     assert_debt(&d, "orders/0", "林晓岚支付调解书约定的逾期违约金（含逾期利息）7,326.67元。");
-    take_step(&d, enter_settlement, LATE(AGAIN ",'late_rate':'12%','late_sum':'1000'"));
+    take_step(&d, enter_court_settlement, LATE(AGAIN ",'late_rate':'12%','late_sum':'1000'"));
     assert_debt(&d, "due", "2840.00"); /* 92 days on 60,000 */
     d.today = "2026-06-30";
     assert_debt(&d, "owed/total", "60000.00");
     d.today = "2026-12-21";
-    take_step(&d, enter_settlement, LATE(AGAIN ",'late_sum':'0'"));
+    take_step(&d, enter_court_settlement, LATE(AGAIN ",'late_sum':'0'"));
     assert_debt(&d, "is_paid", "true");
 }
 
@@ -627,11 +633,12 @@ static void money_from_an_auction_counts_from_the_ruling(void **state)
 #define AUCTION(more) "{'on':'2026-11-16','amount':'80000','way':'法院执行款'" more "}"
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2026-12-21", JUDGED_2026);
     take_step(&d, enter_judgment, PART(""));
-    take_step(&d, enter_received_transfer, AUCTION(""));
+    take_step(&d, enter_received_enforcement_money, AUCTION(""));
     assert_debt(&d, "owed/total", "29275.14");
     take_step(&d, revoke_judgment_entry, "{'record':true,'reason':'拍卖款'}");
-    assert_refused(&d, enter_received_transfer, AUCTION(",'seized_on':'2026-11-17'"), "之间");
-    take_step(&d, enter_received_transfer, AUCTION(",'seized_on':'2026-08-10'"));
+    assert_refused(&d, enter_received_enforcement_money, AUCTION(",'seized_on':'2026-11-17'"),
+                   "之间");
+    take_step(&d, enter_received_enforcement_money, AUCTION(",'seized_on':'2026-08-10'"));
     assert_debt(&d, "owed/total", "26826.39");
     assert_debt(&d, "owed/delay", "2566.11");
 }
@@ -641,7 +648,7 @@ static void two_payments_of_one_amount_are_two(void **state)
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2026-12-21", JUDGED_2026);
     take_step(&d, enter_judgment, PART(""));
     take_step(
-        &d, enter_received_transfer,
+        &d, enter_received_enforcement_money,
         "{'on':'2026-06-10','amount':'5000','way':'法院执行款','party':'林晓岚','voucher_no':'HX0001'}");
     record_repayment(d.sued.loan, "2026-11-20", "5000.00", "0.00",
                      ",'transaction_no':'HX0999','party.name':'周建'");

@@ -1,5 +1,5 @@
 /* What the stages of a decided suit say and offer, as its docket goes on. */
-#include "api/litigation/progress/judged_stages.h"
+#include "api/litigation/progress/post_judgment_stages.h"
 
 #include "app/litigation/judged_fixture.h"
 
@@ -14,16 +14,17 @@ static void assert_stages(struct judged_desk *d, enum role role, const char *exp
     DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
     DEFER(json_unref) json_t                        *stages = json_array();
     DEFER(buf_fini) struct buf                       said = {0};
-    const struct litigation                          l = litigation_of(d);
-    const struct permission_request permit = account_permission_query(&d->officer, ACT_SUIT_READ);
-    const struct account            who = {.name = "any", .role = role};
-    const struct date               today = day_of_text(d->today);
-    const json_t                   *stage, *act;
-    size_t                          i, k;
+    const struct litigation_context                  l = litigation_of(d);
+    const struct permission_request                  permit =
+        account_build_permission_request(&d->officer, ACT_SUIT_READ);
+    const struct account who = {.name = "any", .role = role};
+    const struct date    today = day_of_text(d->today);
+    const json_t        *stage, *act;
+    size_t               i, k;
     read_debt(d);
     assert_ok(loan_deadlines_read(&l, &permit, d->sued.suit.matter_id, today, &loan));
-    assert_ok(judged_stages_add(
-        &(struct judged_stage_context){{"S", d->history, &d->debt, today}, &loan, &who, l.db},
+    assert_ok(post_judgment_append_stages(
+        &(struct post_judgment_context){{"S", d->history, &d->debt, today}, &loan, &who, l.db},
         stages));
     json_array_foreach(stages, i, stage) {
         assert_ok(buf_add_all(&said, json_member_str(stage, "name"), " ",
@@ -43,7 +44,7 @@ static void a_judgment_goes_through_an_appeal_to_its_enforcement(void **state)
                   "上诉 待本行决定 waive appeal;"
                   "判决 判项待登记 judgment in_full;");
     assert_stages(&d, ROLE_REVIEWER, "上诉 待本行决定;判决 判项待登记 judgment in_full;");
-    take_step(&d, enter_judgment_in_full, "{}");
+    take_step(&d, enter_judgment_granting_full_claim, "{}");
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(FOUGHT));
     d.today = "2025-06-10";
     assert_stages(&d, ROLE_OFFICER,
@@ -54,7 +55,7 @@ static void a_judgment_goes_through_an_appeal_to_its_enforcement(void **state)
     assert_stages(&d, ROLE_OFFICER,
                   "上诉 二审结束，不能再上诉;"
                   "二审判决 判项待登记 judgment upheld settlement;");
-    take_step(&d, enter_judgment_upheld, "{}");
+    take_step(&d, enter_judgment_upheld_on_appeal, "{}");
     set_status(&d.sued, COURT_KNOWS_ALL,
                DOCKET(APPLIED "," ENTRY("enforcement_ended", "09-01", ",'result':'none'")));
     assert_stages(&d, ROLE_OFFICER,
@@ -70,7 +71,7 @@ static void a_settlement_has_no_appeal_and_is_enforced_once_an_instalment_lacks(
         open_desk(state, "2025-06-30",
                   DOCKET(ACCEPTED "," ENTRY("decision", "05-06", ",'result':'mediation'") "," ENTRY(
                       "effective", "05-06", "")));
-    take_step(&d, enter_settlement, PLAN("2025-06-30 50000\\n2025-12-31 57980"));
+    take_step(&d, enter_court_settlement, PLAN("2025-06-30 50000\\n2025-12-31 57980"));
     assert_stages(&d, ROLE_OFFICER,
                   "回款 暂无回款 transfer;申请执行 履行期未届满 lead;"
                   "调解书 调解结案 settlement take_back;");
@@ -85,12 +86,13 @@ static size_t count_remarks(struct judged_desk *d)
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
     DEFER(json_unref) json_t                        *stages = json_array();
-    const struct litigation                          l = litigation_of(d);
-    const struct permission_request permit = account_permission_query(&d->officer, ACT_SUIT_READ);
-    const struct date               today = day_of_text(d->today);
+    const struct litigation_context                  l = litigation_of(d);
+    const struct permission_request                  permit =
+        account_build_permission_request(&d->officer, ACT_SUIT_READ);
+    const struct date today = day_of_text(d->today);
     assert_ok(loan_deadlines_read(&l, &permit, d->sued.suit.matter_id, today, &loan));
-    assert_ok(judged_stages_add(
-        &(struct judged_stage_context){
+    assert_ok(post_judgment_append_stages(
+        &(struct post_judgment_context){
             {"S", d->history, &d->debt, today}, &loan, &d->officer, l.db},
         stages));
     const json_t *judgment = json_array_get(stages, json_array_size(stages) - 1);
@@ -100,11 +102,11 @@ static size_t count_remarks(struct judged_desk *d)
 static void a_refunded_fee_is_not_also_asked_of_the_defendants_unremarked(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-07-01", DOCKET(IN_FORCE));
-    take_step(&d, enter_judgment_in_full, "{}");
+    take_step(&d, enter_judgment_granting_full_claim, "{}");
     read_debt(&d);
     assert_int_equal(count_remarks(&d), 0);
-    event_list_add(&d.history->events,
-                   (struct loan_event){EVENT_REFUNDED, {2025, 6, 20}, .suit = BYTES_LIT("S")});
+    loan_event_list_add(&d.history->events,
+                        (struct loan_event){EVENT_REFUNDED, {2025, 6, 20}, .suit = BYTES_LIT("S")});
     assert_int_equal(count_remarks(&d), 1);
     d.debt.suit->part->sums.fee = 123000;
     assert_int_equal(count_remarks(&d), 0);
@@ -137,21 +139,21 @@ static void assert_offered_fee(struct judged_desk *d, judgment_form_builder *ask
 static void half_the_fee_is_offered_where_the_law_halves_it(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
-    assert_offered_fee(&d, judgment_form_ask_judgment, "2460.00");
-    assert_offered_fee(&d, judgment_form_ask_settlement, "1230.00");
+    assert_offered_fee(&d, judgment_form_define_judgment, "2460.00");
+    assert_offered_fee(&d, judgment_form_define_settlement, "1230.00");
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(SIMPLY_JUDGED));
-    assert_offered_fee(&d, judgment_form_ask_judgment, "1230.00");
-    assert_offered_fee(&d, judgment_form_ask_settlement, "1230.00");
+    assert_offered_fee(&d, judgment_form_define_judgment, "1230.00");
+    assert_offered_fee(&d, judgment_form_define_settlement, "1230.00");
     /* A court that has asked for half already does not halve it again. */
     set_status(&d.sued, COURT_KNOWS_ALL,
                "{'state':'accepted','fee':{'amount':'1229.80'},'received_at':" AT(
                    "03-03") ",'docket':[" SIMPLY_JUDGED "]}");
-    assert_offered_fee(&d, judgment_form_ask_settlement, "1229.80");
+    assert_offered_fee(&d, judgment_form_define_settlement, "1229.80");
     /* That also holds once the claim has been amended to less, or to nothing. */
-    d.debt.asked.total = 4000000;
-    assert_fee_in_form(&d, judgment_form_ask_settlement, "1229.80");
-    d.debt.asked.total = 0;
-    assert_fee_in_form(&d, judgment_form_ask_settlement, "1229.80");
+    d.debt.claim.total = 4000000;
+    assert_fee_in_form(&d, judgment_form_define_settlement, "1229.80");
+    d.debt.claim.total = 0;
+    assert_fee_in_form(&d, judgment_form_define_settlement, "1229.80");
 }
 
 int main(int argc, char **argv)

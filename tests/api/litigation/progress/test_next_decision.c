@@ -1,5 +1,5 @@
 /* The card on which a case's page opens, and the events that it offers, as the docket goes on. */
-#include "api/litigation/progress/next_decision.h"
+#include "api/litigation/progress/next_decision_prompt.h"
 
 #include "api/litigation/progress/deadline_view.h"
 #include "app/litigation/judged_fixture.h"
@@ -10,13 +10,15 @@
 static json_t *page_of(struct judged_desk *d)
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
-    const struct litigation                          l = litigation_of(d);
-    const struct permission_request permit = account_permission_query(&d->officer, ACT_SUIT_READ);
+    const struct litigation_context                  l = litigation_of(d);
+    const struct permission_request                  permit =
+        account_build_permission_request(&d->officer, ACT_SUIT_READ);
     const struct deadline_action_context offer = {&loan, &d->officer, NULL};
     assert_ok(
         loan_deadlines_read(&l, &permit, d->sued.suit.matter_id, day_of_text(d->today), &loan));
-    DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_of(l.bank, l.db, &d->sued.suit);
-    json_t                                    *page;
+    DEFER(loaded_suit_fini)
+    struct loaded_suit loaded = loaded_suit_init(l.bank, l.db, &d->sued.suit);
+    json_t            *page;
     assert_ok(deadline_view_json(&l, &loaded, &offer, &page));
     return page;
 }
@@ -68,12 +70,12 @@ static void a_judgment_leads_from_one_decision_to_the_next(void **state)
 static void a_settlement_asks_for_its_day_of_effect_until_that_is_known(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(MEDIATED));
-    take_step(&d, enter_settlement, PLAN("2025-06-30 50000\\n2025-07-31 57980"));
+    take_step(&d, enter_court_settlement, PLAN("2025-06-30 50000\\n2025-07-31 57980"));
     assert_card(&d, "请确认调解书生效日 effective settlement_served");
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(MEDIATED "," ENTRY("effective", "05-08", "")));
     assert_card(&d, "待对方履行调解书");
     read_debt(&d);
-    assert_int_equal(loan_history_suit(d.history, "S")->effect_due_on.year, 0);
+    assert_int_equal(loan_history_suit_by_reference(d.history, "S")->effect_due_on.year, 0);
 }
 
 static void only_events_of_the_stage_are_possible(void **state)

@@ -1,11 +1,11 @@
 /* The court's docket against staff's entries, 执行完毕 against money, and a reviewer's answers. */
-#include "app/litigation/history/verification_item.h"
+#include "app/litigation/history/discrepancies_to_verify.h"
 
-#include "app/litigation/deadline/enter_event.h"
-#include "app/litigation/history/history_json.h"
+#include "app/litigation/deadline/enter_deadline_event.h"
+#include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/history_fixture.h"
 #include "app/litigation/judged_fixture.h"
-#include "app/litigation/notice/letter_text.h"
+#include "app/litigation/notice/compose_debtor_letter.h"
 
 #define ENFORCED             IN_FORCE "," ENTRY("enforcement_ended", "08-19", ",'result':'paid'")
 #define TRANSFER(on, amount) "{'on':'2025-" on "','amount':'" amount "','way':'法院执行款'}"
@@ -14,32 +14,32 @@
 static const struct account reviewer = {.name = "feng", .branch = "一支行", .role = ROLE_REVIEWER};
 
 /* A step among the last days, with a scan. `record` may stand for the record of the last step. */
-static enum gz_err try_act(struct judged_desk *d, const struct account                  *who,
-                           enum gz_err (*act)(struct event_entry_request *), const char *typed)
+static enum gz_err try_act(struct judged_desk *d, const struct account                      *who,
+                           enum gz_err (*act)(struct deadline_action_request *), const char *typed)
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
     DEFER(buf_fini) struct buf                       why = {0};
     DEFER(json_unref) json_t                        *said = json_of_quoted(typed);
-    const struct litigation                          l = litigation_of(d);
-    const struct permission_request permit = account_permission_query(who, ACT_SUIT_ENTER);
+    const struct litigation_context                  l = litigation_of(d);
+    const struct permission_request permit = account_build_permission_request(who, ACT_SUIT_ENTER);
     assert_ok(
         loan_deadlines_read(&l, &permit, d->sued.suit.matter_id, day_of_text(d->today), &loan));
     if (json_is_true(json_object_get(said, "record")))
         json_object_set_new(said, "record", json_string(d->record));
-    DEFER(event_entry_request_fini)
-    struct event_entry_request x = {{l.bank, l.db, who, &permit, clock_now()},
-                                    &loan,
-                                    said,
-                                    BYTES_LIT("%PDF-1.7 a"),
-                                    .why = &why};
-    const enum gz_err          e = act(&x);
+    DEFER(deadline_action_request_fini)
+    struct deadline_action_request x = {{l.bank, l.db, who, &permit, clock_now()},
+                                        &loan,
+                                        said,
+                                        BYTES_LIT("%PDF-1.7 a"),
+                                        .why = &why};
+    const enum gz_err              e = act(&x);
     if (e == GZ_OK) memcpy(d->record, x.record, sizeof d->record);
     return e;
 }
 
 static void enter(struct judged_desk *d, const char *typed)
 {
-    assert_ok(try_act(d, &d->officer, enter_event, typed));
+    assert_ok(try_act(d, &d->officer, enter_manual_loan_event, typed));
 }
 
 /* The sentences of all checks, as the cache of lists has them. */
@@ -57,19 +57,19 @@ static void assert_checks(struct judged_desk *d, const char *says)
 
 static const char *last_day_of(struct judged_desk *d, enum deadline_code code)
 {
-    static struct day_text                         last;
+    static struct iso_date_text                    last;
     DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
     read_debt(d);
-    assert_ok(deadline_rows_of(d->history, day_of_text(d->today), NULL, &rows));
+    assert_ok(deadline_rows_calculate(d->history, day_of_text(d->today), NULL, &rows));
     const struct deadline *row = deadline_rows_find(&rows, code, "S");
-    last = day_text(row == NULL ? (struct date){0} : row->last);
+    last = iso_date_text_of(row == NULL ? (struct date){0} : row->last);
     return last.text;
 }
 
 static void assert_pay_by(struct judged_desk *d, const char *day)
 {
     assert_string_equal(last_day_of(d, LAST_DAY_PERFORM), day);
-    assert_string_equal(day_text(d->debt.counted.pay_by).text, day);
+    assert_string_equal(iso_date_text_of(d->debt.calculated.pay_by).text, day);
 }
 
 static void the_docket_governs_until_a_reviewer_prefers_the_entry(void **state)
@@ -91,10 +91,10 @@ static void the_docket_governs_until_a_reviewer_prefers_the_entry(void **state)
     assert_checks(&d, "");
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(JUDGED "," ENTRY("effective", "06-02", "")));
     read_debt(&d);
-    assert_string_equal(day_text(d.debt.counted.effective_on).text, "2025-06-02");
+    assert_string_equal(iso_date_text_of(d.debt.calculated.effective_on).text, "2025-06-02");
     assert_int_equal(d.history->checks.n, 1);
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(IN_FORCE));
-    assert_ok(try_act(&d, &reviewer, revoke_event, ABOUT_LAST));
+    assert_ok(try_act(&d, &reviewer, revoke_manual_loan_event, ABOUT_LAST));
     assert_pay_by(&d, "2025-06-13");
 }
 
@@ -140,7 +140,7 @@ static void an_appeal_overrules_an_entered_day_of_effect(void **state)
     assert_pay_by(&d, "2025-06-12");
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(APPEALED));
     assert_pay_by(&d, "");
-    assert_false(d.debt.counted.is_in_force);
+    assert_false(d.debt.calculated.is_in_force);
     assert_checks(&d, "生效日：法院登记2025年5月20日有上诉，本行登记为2025年5月30日。");
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(APPEALED WITHDRAWN));
     assert_checks(&d, "生效日：法院登记2025年6月9日撤回上诉，本行登记为2025年5月30日。");
@@ -188,27 +188,27 @@ static void a_remanded_suit_is_undecided_until_its_new_judgment(void **state)
     APPEALED "," ENTRY("concluded", "05-21", "") "," ENTRY(                                        \
         "appeal_decision", "09-01", ",'result':'remanded'") "," ENTRY("effective", "09-03", "")
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-11-20", DOCKET(JUDGED));
-    take_step(&d, enter_judgment_in_full, "{}");
+    take_step(&d, enter_judgment_granting_full_claim, "{}");
     enter(&d, "{'event':'decision_served','suit':'S','on':'2025-05-08','party':'bank'}");
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(REMANDED));
     enter(&d, "{'event':'final_served','suit':'S','on':'2025-09-02','party':'bank'}");
     assert_string_equal(last_day_of(&d, LAST_DAY_ENFORCE), "");
     assert_string_equal(last_day_of(&d, LAST_DAY_TRIAL), "");
-    assert_false(judgment_is_known(d.history, "S"));
+    assert_false(suit_has_known_decision(d.history, "S"));
     assert_checks(&d, "");
     enter(&d, "{'event':'effective','suit':'S','on':'2025-09-02'}");
     assert_checks(&d, "生效日：法院登记2025年9月1日发回重审，本行登记为2025年9月2日。");
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(REMANDED "," ENTRY("decision", "11-10", "")));
     assert_string_equal(last_day_of(&d, LAST_DAY_ENFORCE), "");
-    assert_true(judgment_of(d.history, "S").is_retried);
-    assert_null(loan_history_suit(d.history, "S")->part);
+    assert_true(suit_summarise_decision(d.history, "S").is_retried);
+    assert_null(loan_history_suit_by_reference(d.history, "S")->part);
 }
 
 static void enforcement_is_no_money(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-09-20", DOCKET(ENFORCED));
-    DEFER(letter_loan_data_fini) struct letter_loan_data loan = {0};
-    const struct litigation                              l = litigation_of(&d);
+    DEFER(letter_loan_data_fini) struct loan_data_for_letters loan = {0};
+    const struct litigation_context                           l = litigation_of(&d);
     assert_checks(&d, "法院告知2025年8月19日执行完毕，判项尚未登记，未到账金额不明。");
     assert_int_equal(try_act(&d, &reviewer, confirm_enforcement_shortfall, ABOUT_LAST), GZ_DENIED);
     take_step(&d, enter_judgment, "{'runs':'不再计息','fee':'0','costs':'0'}");
@@ -217,23 +217,23 @@ static void enforcement_is_no_money(void **state)
     assert_ok(letter_loan_data_load(&l, d.history->id, day_of_text(d.today), &loan));
     assert_non_null(strstr(letter_loan_refusal_reason(&loan, NOTICE_DEMAND), "执行完毕"));
 
-    take_step(&d, enter_received_transfer, TRANSFER("09-01", "106000"));
+    take_step(&d, enter_received_enforcement_money, TRANSFER("09-01", "106000"));
     const struct judged_desk transferred = d;
     assert_ok(try_act(&d, &reviewer, confirm_enforcement_shortfall, ABOUT_LAST));
     assert_checks(&d, "手工登记的2025年9月1日法院执行款 106,000.00 元使欠款结清。");
     assert_true(d.debt.is_paid);
-    assert_int_equal(d.debt.counted.unaccounted, 15250);
+    assert_int_equal(d.debt.calculated.shortfall, 15250);
 
     /* The confirmation covers no larger difference than the reviewer saw. */
     memcpy(d.record, transferred.record, sizeof d.record);
     take_step(&d, revoke_judgment_entry, ABOUT_LAST);
     assert_checks(&d, "法院告知2025年8月19日执行完毕，仍有 106,152.50 元未到账。");
-    take_step(&d, enter_received_transfer, TRANSFER("09-02", "106152.50"));
+    take_step(&d, enter_received_enforcement_money, TRANSFER("09-02", "106152.50"));
     assert_ok(try_act(&d, &reviewer, confirm_manual_entry, ABOUT_LAST));
     assert_checks(&d, "");
-    assert_true(d.debt.is_paid && !d.debt.counted.is_enforced);
+    assert_true(d.debt.is_paid && !d.debt.calculated.is_enforced_with_shortfall);
     assert_int_equal(d.debt.suit->receipts.n, 1);
-    assert_int_equal(receipt_amount(d.debt.suit->receipts.all[0].parts), 10615250);
+    assert_int_equal(payment_breakdown_total(d.debt.suit->receipts.all[0].parts), 10615250);
 }
 
 static void a_hand_entry_that_ends_a_debt_waits_for_a_reviewer(void **state)
@@ -241,8 +241,8 @@ static void a_hand_entry_that_ends_a_debt_waits_for_a_reviewer(void **state)
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-09-20", DOCKET(IN_FORCE));
     enter(&d, "{'event':'enforcement_ended','suit':'S','on':'2025-09-01','how':'paid'}");
     read_debt(&d);
-    assert_non_null(verification_item_find(d.history, CHECK_ENDED, d.record));
-    assert_ok(try_act(&d, &d.officer, revoke_event, ABOUT_LAST));
+    assert_non_null(discrepancy_find_in_history(d.history, CHECK_ENFORCEMENT_ENDED, d.record));
+    assert_ok(try_act(&d, &d.officer, revoke_manual_loan_event, ABOUT_LAST));
     assert_checks(&d, "");
     take_step(&d, enter_judgment,
               "{'principal':'0','interest':'0','penalty':'0','compound':'0','costs':'0','fee':'0',"
@@ -260,7 +260,7 @@ static void a_repayment_by_hand_is_checked_once_nothing_is_overdue(void **state)
     json_t *fields =
         json_of_quoted("{'note_no':'JJ-1','occurred_at':'2025-09-01','principal':'100000.00',"
                        "'interest':'9000.00','penalty':'9000.00','balance':'0.00'}");
-    const struct litigation            l = litigation_of(&d);
+    const struct litigation_context    l = litigation_of(&d);
     const struct manual_record_context by = {l.bank, l.db, &d.officer, NULL, clock_now()};
     const struct manual_loan_record a = {d.sued.suit.matter_id, "loan.repayment", .fields = fields};
     if (enter_loan_record(&by, &a, d.record, &why) != GZ_OK) fail_msg("%.*s", (int)why.n, why.p);

@@ -1,7 +1,7 @@
 /* Plans and 调解书 when records come late or are reversed. */
-#include "app/litigation/history/agreed_plan.h"
+#include "app/litigation/history/agreed_repayment_plan.h"
 
-#include "app/litigation/lists/suit_stage.h"
+#include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/history_fixture.h"
 #include "app/litigation/judged_fixture.h"
 #include "app/litigation/plan_fixture.h"
@@ -10,26 +10,26 @@
     ACCEPTED "," ENTRY("decision", on, ",'result':'mediation'") "," ENTRY("effective", on, "")
 
 /* Checks the settlement on the real day, which is later than all instalments, and stores it. */
-static struct loan_settlement judged_anew(const struct judged_desk *d)
+static struct repayment_settlement judged_anew(const struct judged_desk *d)
 {
-    const struct litigation l = litigation_of(d);
-    struct loan_settlement  s = {0};
+    const struct litigation_context l = litigation_of(d);
+    struct repayment_settlement     s = {0};
     assert_ok(settlement_refresh(&l, d->sued.suit.matter_id));
-    assert_ok(loan_settlement_read(l.bank, l.db, d->sued.suit.matter_id, &s));
+    assert_ok(repayment_settlement_read(l.bank, l.db, d->sued.suit.matter_id, &s));
     return s;
 }
 
 static void store_plan(const struct judged_desk *d, enum settlement_state state, int sum_fen)
 {
-    const struct litigation l = litigation_of(d);
+    const struct litigation_context l = litigation_of(d);
     store_old_plan(&l, d->sued.suit.matter_id, state, "2025-04-01", "2025-04-21", sum_fen);
 }
 
-static void store_changed(const struct judged_desk *d, const struct loan_settlement *s)
+static void store_changed(const struct judged_desk *d, const struct repayment_settlement *s)
 {
-    const struct litigation l = litigation_of(d);
+    const struct litigation_context l = litigation_of(d);
     assert_ok(db_begin(l.db));
-    assert_ok(loan_settlement_write(l.bank, l.db, s, 0, 0));
+    assert_ok(repayment_settlement_write(l.bank, l.db, s, 0, 0));
     assert_ok(db_commit(l.db));
 }
 
@@ -48,9 +48,9 @@ static void a_plan_that_was_stored_as_broken_is_judged_anew(void **state)
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-06", DOCKET(ACCEPTED));
     store_plan(&d, SETTLEMENT_BROKEN, 9000000);
     pay(&d, "2025-04-21", "90000.00");
-    DEFER(loan_settlement_fini) struct loan_settlement s = judged_anew(&d);
-    assert_int_equal(s.machine.state, SETTLEMENT_KEPT);
-    assert_true(!s.has_news && s.remainder > 1000000);
+    DEFER(repayment_settlement_fini) struct repayment_settlement s = judged_anew(&d);
+    assert_int_equal(s.state_machine.state, SETTLEMENT_KEPT);
+    assert_true(!s.has_unacknowledged_outcome && s.remainder_to_waive > 1000000);
 }
 
 static void a_reversal_breaks_a_kept_plan_and_recalls_its_waiver(void **state)
@@ -60,9 +60,10 @@ static void a_reversal_breaks_a_kept_plan_and_recalls_its_waiver(void **state)
     pay(&d, "2025-04-21", "90000.00");
     record_repayment(d.sued.loan, "2025-04-22", "10000.00", "0.00", ",'channel':'减免'");
     reverse(&d, "2025-04-23", "90000.00");
-    DEFER(loan_settlement_fini) struct loan_settlement s = judged_anew(&d);
-    assert_int_equal(s.machine.state, SETTLEMENT_BROKEN);
-    assert_true(s.has_news && s.remainder == 0 && s.misjudged.has_sent);
+    DEFER(repayment_settlement_fini) struct repayment_settlement s = judged_anew(&d);
+    assert_int_equal(s.state_machine.state, SETTLEMENT_BROKEN);
+    assert_true(s.has_unacknowledged_outcome && s.remainder_to_waive == 0 &&
+                s.misjudged.was_acted_on);
 }
 
 static void a_reversed_payment_that_the_offer_allowed_for_is_not_waived(void **state)
@@ -70,40 +71,41 @@ static void a_reversed_payment_that_the_offer_allowed_for_is_not_waived(void **s
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-04-15", DOCKET(ACCEPTED));
     pay(&d, "2025-04-01", "50000.00");
     store_plan(&d, SETTLEMENT_AGREED, 5500000);
-    DEFER(loan_settlement_fini) struct loan_settlement s = judged_anew(&d);
-    s.agreed_basis = (struct offer_debt_basis){.paid = 5000000, .has_paid = true};
+    DEFER(repayment_settlement_fini) struct repayment_settlement s = judged_anew(&d);
+    s.agreed_basis =
+        (struct settlement_offer_debt_basis){.paid_fen = 5000000, .is_total_paid_known = true};
     store_changed(&d, &s);
     record_repayment(d.sued.loan, "2025-04-10", "50000.00", "5000.00", "");
     read_debt(&d);
-    assert_int_equal(d.history->plan.standing.state, TERMS_KEPT);
+    assert_int_equal(d.history->plan.standing.state, INSTALMENT_PLAN_FULFILLED);
     reverse(&d, "2025-04-11", "50000.00");
     read_debt(&d);
-    assert_int_equal(d.history->plan.standing.state, TERMS_RUNNING);
-    assert_int_equal(d.history->plan.standing.next.amount, 5000000);
-    DEFER(loan_settlement_fini) struct loan_settlement cached = judged_anew(&d);
-    assert_int_equal(cached.standing.next.amount, 5000000);
+    assert_int_equal(d.history->plan.standing.state, INSTALMENT_PLAN_RUNNING);
+    assert_int_equal(d.history->plan.standing.next_instalment.amount, 5000000);
+    DEFER(repayment_settlement_fini) struct repayment_settlement cached = judged_anew(&d);
+    assert_int_equal(cached.progress.next_instalment.amount, 5000000);
 }
 
 static void a_plan_that_turns_out_kept_outlasts_its_successor(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-06", DOCKET(ACCEPTED));
     store_plan(&d, SETTLEMENT_AGREED, 9000000);
-    DEFER(loan_settlement_fini) struct loan_settlement s = judged_anew(&d);
-    const struct settlement_instalment                 all = {{2025, 6, 3}, money_of_fen(10500000)};
+    DEFER(repayment_settlement_fini) struct repayment_settlement s = judged_anew(&d);
+    const struct settlement_instalment all = {{2025, 6, 3}, money_of_fen(10500000)};
     settlement_swap_with_previous_plan(&s);
     s.agreed_on = (struct date){2025, 4, 23};
     s.agreed =
         (struct settlement_offer){2, &all, 1, all.amount, all.amount, .made_on = s.agreed_on};
-    s.machine.newest = s.agreed;
+    s.state_machine.newest_offer = s.agreed;
     store_changed(&d, &s);
     read_debt(&d);
-    assert_int_equal(d.history->plan.number, 2);
+    assert_int_equal(d.history->plan.offer_number, 2);
     pay(&d, "2025-04-21", "90000.00");
-    DEFER(loan_settlement_fini) struct loan_settlement kept = judged_anew(&d);
-    assert_true(kept.machine.state == SETTLEMENT_KEPT && kept.agreed.number == 1);
+    DEFER(repayment_settlement_fini) struct repayment_settlement kept = judged_anew(&d);
+    assert_true(kept.state_machine.state == SETTLEMENT_KEPT && kept.agreed.number == 1);
     reverse(&d, "2025-04-24", "90000.00");
-    DEFER(loan_settlement_fini) struct loan_settlement undone = judged_anew(&d);
-    assert_true(undone.machine.state == SETTLEMENT_BROKEN && undone.agreed.number == 2);
+    DEFER(repayment_settlement_fini) struct repayment_settlement undone = judged_anew(&d);
+    assert_true(undone.state_machine.state == SETTLEMENT_BROKEN && undone.agreed.number == 2);
 }
 
 static void a_mediation_replaces_the_plan_although_another_note_is_overdue(void **state)
@@ -111,7 +113,7 @@ static void a_mediation_replaces_the_plan_although_another_note_is_overdue(void 
     DEFER(judged_desk_fini)
     struct judged_desk d = open_desk(state, "2025-06-10", DOCKET(MEDIATED("04-10")));
     store_plan(&d, SETTLEMENT_AGREED, 9000000);
-    take_step(&d, enter_settlement, PLAN("2025-06-30 50000\\n2025-12-31 57980"));
+    take_step(&d, enter_court_settlement, PLAN("2025-06-30 50000\\n2025-12-31 57980"));
     record_drawdown(d.sued.loan, "2024-03-01", "JJ-2", "2025-06-03");
     read_debt(&d);
     assert_true(d.history->plan.is_mediated);
@@ -120,26 +122,29 @@ static void a_mediation_replaces_the_plan_although_another_note_is_overdue(void 
 static void an_instalment_of_a_mediation_waits_for_the_nights_files(void **state)
 {
     DEFER(judged_desk_fini)
-    struct judged_desk     d = open_desk(state, "2025-07-01", DOCKET(MEDIATED("05-06")));
-    struct loan_debt       debt;
-    struct case_bank_facts facts;
-    take_step(&d, enter_settlement, PLAN("2025-06-30 50000\\n2025-12-31 57980"));
+    struct judged_desk               d = open_desk(state, "2025-07-01", DOCKET(MEDIATED("05-06")));
+    struct loan_debt                 debt;
+    struct case_status_known_to_bank facts;
+    take_step(&d, enter_court_settlement, PLAN("2025-06-30 50000\\n2025-12-31 57980"));
     read_debt(&d);
-    assert_true(d.debt.counted.sums.due > 5000000);
+    assert_true(d.debt.calculated.sums.overdue > 5000000);
     d.history->open_day--;
-    assert_ok(loan_debt_on(d.history, (struct debt_scope){.suit = "S"}, d.history->day, &debt));
-    assert_int_equal(debt.sums.due, 0);
-    assert_string_equal(day_text(debt.pay_by).text, "2025-06-30");
-    assert_string_equal(day_text(loan_debt_first_enforceable_day(&debt)).text, "2025-07-02");
-    assert_ok(suit_stage_facts(d.history, "S", d.history->day, &facts));
-    assert_int_equal(
-        suit_stage_of(facts, SUIT_APPROVED, (struct filing_stage_facts){0}, d.history->day).stage,
-        STAGE_SETTLEMENT);
+    assert_ok(loan_debt_on_day(d.history, (struct debt_suit_and_party_filter){.suit = "S"},
+                               d.history->day, &debt));
+    assert_int_equal(debt.sums.overdue, 0);
+    assert_string_equal(iso_date_text_of(debt.pay_by).text, "2025-06-30");
+    assert_string_equal(iso_date_text_of(loan_debt_first_enforceable_day(&debt)).text,
+                        "2025-07-02");
+    assert_ok(suit_stage_gather_facts(d.history, "S", d.history->day, &facts));
+    assert_int_equal(suit_stage_from_facts(facts, SUIT_APPROVED, (struct filing_progress_flags){0},
+                                           d.history->day)
+                         .stage,
+                     STAGE_SETTLEMENT);
 }
 
 static void an_offer_covers_a_judged_note_that_has_no_arrears_in_the_books(void **state)
 {
-    DEFER(pool_fini) struct pool pool = {0};
+    DEFER(pool_fini) struct memory_pool pool = {0};
     DEFER(loan_history_free)
     struct loan_history *h = history_of_quoted(
         "{'day':'2025-07-01','notes':[{'key':'A'},{'key':'B'},{'key':'C'}],'suits':{'S':{}},"
@@ -147,12 +152,12 @@ static void an_offer_covers_a_judged_note_that_has_no_arrears_in_the_books(void 
         "{'event':'decided','on':'2025-05-06','suit':'S'}]}");
     (void)state;
     h->notes.all[1].overdue.principal = 100;
-    const struct name_list notes =
-        settlement_offer_basis_today(&(struct loan_facts){0}, &(struct loan_calc_result){0}, h,
-                                     &pool)
+    const struct identifier_list notes =
+        settlement_debt_basis_for_today(&(struct loan_facts){0}, &(struct loan_calc_result){0}, h,
+                                        &pool)
             .notes;
-    assert_true(notes.n == 2 && name_list_has(notes, BYTES_LIT("A")) &&
-                name_list_has(notes, BYTES_LIT("B")));
+    assert_true(notes.n == 2 && identifier_list_contains(notes, BYTES_LIT("A")) &&
+                identifier_list_contains(notes, BYTES_LIT("B")));
 }
 
 int main(int argc, char **argv)

@@ -1,14 +1,14 @@
 /* Whatever the program finds has a way to mend it, and no page names a command or a file. */
-#include "api/litigation/suit/open_item_actions.h"
+#include "api/litigation/suit/draft_problem_actions.h"
 
 #include <string.h>
 
-#include "api/litigation/suit/correction_actions.h"
+#include "api/litigation/suit/suit_correction_actions.h"
 #include "app/error_advice.h"
 #include "check.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
-#include "litigation/screening_result.h"
+#include "litigation/prefiling_screening_results.h"
 
 static const struct loan_facts facts = {.matter = "m1"};
 
@@ -22,29 +22,31 @@ static void assert_for_pages(const char *sentence)
 static void each_finding_that_asks_something_has_an_act(void **state)
 {
     (void)state;
-    for (enum screening_code f = 0; f < SCREENING_CODES_N; f++) {
-        const struct screening_definition *r = screening_definition(f);
-        const struct open_item_context     p = {.facts = &facts, .reference = "S1", .key = "k"};
-        DEFER(json_unref) json_t          *acts = json_array();
-        const bool asks = r->level != SCREENING_FIXED && strcmp(r->ways, "wait") != 0;
-        if (!open_item_offer_remedies(&p, r->ways, acts) || asks != (json_array_size(acts) > 0))
-            fail_msg("%s: %s", r->code, r->ways);
-        assert_for_pages(r->says);
+    for (enum screening_finding_code f = 0; f < SCREENING_CODES_N; f++) {
+        const struct screening_finding_definition *r = screening_finding_definition_of(f);
+        const struct draft_problem_context         p = {
+                    .facts = &facts, .reference = "S1", .problem_key = "k"};
+        DEFER(json_unref) json_t *acts = json_array();
+        const bool asks = r->level != SCREENING_FIXED && strcmp(r->ui_actions, "wait") != 0;
+        if (!draft_problem_offer_remedies(&p, r->ui_actions, acts) ||
+            asks != (json_array_size(acts) > 0))
+            fail_msg("%s: %s", r->code, r->ui_actions);
+        assert_for_pages(r->message);
         assert_for_pages(r->remedy);
     }
 }
 
 static void a_link_leads_to_the_record_and_back(void **state)
 {
-    DEFER(json_unref) json_t      *records = json_pack("[s]", "r7");
-    DEFER(json_unref) json_t      *acts = json_array();
-    const struct open_item_context p = {.facts = &facts, .reference = "", .records = records};
+    DEFER(json_unref) json_t          *records = json_pack("[s]", "r7");
+    DEFER(json_unref) json_t          *acts = json_array();
+    const struct draft_problem_context p = {.facts = &facts, .reference = "", .records = records};
     (void)state;
-    assert_true(open_item_offer_remedies(&p, "record", acts));
+    assert_true(draft_problem_offer_remedies(&p, "record", acts));
     assert_string_equal(json_member_str(json_array_get(acts, 0), "to"),
                         "/loans/m1?record=r7&back=/suits/m1");
-    assert_false(open_item_offer_remedies(&p, "add:loan.nothing", acts));
-    assert_false(open_item_offer_remedies(&p, "guess", acts));
+    assert_false(draft_problem_offer_remedies(&p, "add:loan.nothing", acts));
+    assert_false(draft_problem_offer_remedies(&p, "guess", acts));
 }
 
 static void a_finding_offers_nothing_for_a_defendant_with_part_of_the_name(void **state)
@@ -58,14 +60,15 @@ static void a_finding_offers_nothing_for_a_defendant_with_part_of_the_name(void 
                                             .reason = "王伟明的保证期间即将届满",
                                             .party = "王伟明"};
     (void)state;
-    corrections_for_screening_result(&(struct next_draft){.suit = suit}, suit, &ending, acts);
+    correction_offer_for_screening_result(&(struct next_draft_preview){.suit = suit}, suit, &ending,
+                                          acts);
     assert_int_equal(json_array_size(acts), 1);
     assert_string_equal(json_member_str(json_array_get(acts, 0), "name"), "填写王伟明的保证合同");
 }
 
 static void assert_meant(const char *words, json_t *unnamed, json_t *all, json_t *expected)
 {
-    DEFER(json_unref) json_t *meant = open_item_matching_edits(words, unnamed, all);
+    DEFER(json_unref) json_t *meant = select_edits_answering_request(words, unnamed, all);
     assert_true(json_equal(meant, expected));
 }
 
@@ -86,9 +89,9 @@ static void commands_alone_are_told_of_commands(void **state)
 {
     DEFER(buf_fini) struct buf refusal = {0}, said = {0};
     (void)state;
-    for (enum advice a = 0; a < ADVICES_N; a++) assert_for_pages(advice_text_for_web(a));
+    for (enum error_advice a = 0; a < ADVICES_N; a++) assert_for_pages(advice_text_for_web(a));
     assert_ok(buf_add_all(&refusal, "S1 ", advice_text_for_web(ADVICE_DROP_INSTEAD)));
-    assert_ok(advice_reword_for_command(buf_bytes(&refusal), &said));
+    assert_ok(advice_reword_for_command_line(buf_bytes(&refusal), &said));
     assert_true(bytes_eq(buf_bytes(&said),
                          BYTES_LIT("S1 法院尚未收件：无需撤诉，请用 guzheng case drop 放弃")));
 }

@@ -1,5 +1,5 @@
 /* Staff answer a court's request to supplement on the page of the suit. */
-#include "api/litigation/suit/suit_panel.h"
+#include "api/litigation/suit/next_steps_panel.h"
 
 #include "app/litigation/motion/cosigned_suit.h"
 #include "base/beijing.h"
@@ -20,7 +20,7 @@ static enum gz_err send_answer(struct sued *x, const char *quoted)
     DEFER(json_unref) json_t              *body = json_of_quoted(quoted);
     struct page_call                       call = call_of(x, body);
     assert_ok(suit_view_open(&x->l, &call.permit, BYTES_LIT("S"), call.now, &v, &call.why));
-    const enum gz_err e = suit_panel_answer(&x->l, &call, &v);
+    const enum gz_err e = draft_problem_store_answer(&x->l, &call, &v);
     buf_fini(&call.why);
     return e;
 }
@@ -33,7 +33,7 @@ static void assert_page(struct sued *x, const char *path, const char *expected)
     struct page_call                       call = call_of(x, NULL);
     assert_ok(suit_view_open(&x->l, &call.permit, BYTES_LIT("S"), call.now, &v, &call.why));
     assert_ok(suit_view_json(&x->l, &call.who, &v, &page));
-    assert_ok(suit_panel_add_to_page(&x->l, &call, &v, page));
+    assert_ok(next_steps_panel_add_to_page(&x->l, &call, &v, page));
     const char *shown = json_string_value(json_path_get(page, path));
     if (expected == NULL) assert_null(shown);
     else assert_string_equal(shown == NULL ? "" : shown, expected);

@@ -1,12 +1,12 @@
 /* The page of a suit reads the suit once, however many of its parts need it. */
-#include "api/litigation/progress/progress_page.h"
+#include "api/litigation/progress/suit_progress_page.h"
 #include "api/litigation/progress/deadline_page.h"
 #include "api/litigation/progress/decided_suit_page.h"
 #include "api/litigation/suit/motion_page.h"
-#include "api/litigation/suit/suit_panel.h"
-#include "api/litigation/suit/seal_page.h"
+#include "api/litigation/suit/next_steps_panel.h"
+#include "api/litigation/suit/document_stamping_page.h"
 #include "api/litigation/suit/suit_page.h"
-#include "api/litigation/suits_page.h"
+#include "api/litigation/suit_list_page.h"
 #include "app/litigation/motion/cosigned_suit.h"
 #include "app/litigation/settings_shelf.h"
 #include "base/beijing.h"
@@ -27,7 +27,7 @@ static void assert_page_reads_once(struct sued *x, size_t statements_max)
     call_counts_reset();
     assert_ok(suit_view_open(&x->l, &call.permit, BYTES_LIT("S"), call.now, &v, &call.why));
     assert_ok(suit_view_json(&x->l, &call.who, &v, &page));
-    assert_ok(suit_panel_add_to_page(&x->l, &call, &v, page));
+    assert_ok(next_steps_panel_add_to_page(&x->l, &call, &v, page));
     print_message("%zu statements, %zu listings of filings, %zu decryptions of the suit\n",
                   count_statements(""), count_statements(LISTING), count_decryptions("S"));
     assert_int_equal(count_statements(LISTING), 1);
@@ -55,16 +55,16 @@ static void a_received_suit_is_read_once(void **state)
 /* The routes that the case page asks after the suit itself. */
 static void the_other_routes_read_it_once(void **state)
 {
-    struct sued      *x = sued_open(state);
-    struct case_site  site = {0};
-    struct suits_page page = {.bank = x->l.bank, .site = &site};
-    struct seal_page  seals;
+    struct sued                    *x = sued_open(state);
+    struct case_site                site = {0};
+    struct litigation_pages_context page = {.bank = x->l.bank, .site = &site};
+    struct stamping_page_context    seals;
     const struct {
         const char              *name;
         const struct page_route *routes;
         void                    *ctx;
     } all[] = {
-        {"GET /api/suits/{id}/course", course_page_routes, &page},
+        {"GET /api/suits/{id}/course", progress_page_routes, &page},
         {"GET /api/suits/{id}/days", deadline_page_routes, &page},
         {"GET /api/suits/{id}/judged", decided_suit_page_routes, &page},
         {"GET /api/suits/{id}/motions", motion_routes, &page},
@@ -72,15 +72,15 @@ static void the_other_routes_read_it_once(void **state)
         {"GET /api/seals/{reference}", seal_routes, &seals},
     };
     DEFER(buf_fini) struct buf why = {0};
-    struct litigation          common = {.bank = x->l.bank, .has_court = true};
+    struct litigation_context  common = {.bank = x->l.bank, .has_court = true};
     court_enters(x, "decision", "2025-03-18", ",'result':'judgment'");
     publish_all(x);
-    assert_ok(settings_shelf_open(x->l.bank, x->l.db, x->settings, &common.shelf));
+    assert_ok(settings_shelf_open(x->l.bank, x->l.db, x->settings, &common.settings_store));
     fixture_open_pool(&x->loan.b->f);
     assert_ok(litigation_pool_new(&common, &site.pool, &why));
     assert_ok(suit_list_cache_new(x->l.bank, &page.board));
-    seal_page_init(&seals, &page);
-    assert_ok(scan_batches_new(site.pool, &seals.piles));
+    stamping_page_init(&seals, &page);
+    assert_ok(scan_batch_queue_new(site.pool, &seals.scan_batches));
     for (size_t i = 0; i < COUNT_OF(all); i++) {
         DEFER(json_unref) json_t *answer = NULL;
         const struct page_route  *route = all[i].routes;
@@ -88,7 +88,7 @@ static void the_other_routes_read_it_once(void **state)
         struct page_call          call = {.request = &(struct http_request){.internal = &http},
                                           .who = x->officer,
                                           .permit.act = ACT_SUIT_READ,
-                                          .names = &BYTES_LIT("S"),
+                                          .path_values = &BYTES_LIT("S"),
                                           .now = beijing_midnight(day_of_text(x->today))};
         while (strcmp(route->route, all[i].name) != 0) route++;
         call_counts_reset();
@@ -98,10 +98,10 @@ static void the_other_routes_read_it_once(void **state)
         assert_int_equal(count_statements(LISTING), 1);
         assert_int_equal(count_decryptions("S"), 1);
     }
-    seal_page_fini(&seals);
+    stamping_page_fini(&seals);
     suit_list_cache_free(&page.board);
     litigation_pool_free(&site.pool);
-    settings_shelf_close(&common.shelf);
+    settings_shelf_close(&common.settings_store);
 }
 
 int main(int argc, char **argv)

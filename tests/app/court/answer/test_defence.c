@@ -1,7 +1,7 @@
 /* A defendant's answer and its questions. The people are invented. */
-#include "app/court/answer/defence.h"
+#include "app/court/answer/statement_of_defence.h"
 
-#include "app/court/answer/defence_questions.h"
+#include "app/court/answer/defence_questionnaire.h"
 #include "check.h"
 #include "host/json_ref.h"
 
@@ -27,8 +27,8 @@ static const char line[] =
 
 static void typed_answer_is_stored_in_normal_form(void **state)
 {
-    DEFER(defence_fini) struct defence d = {0}, again = {0};
-    DEFER(buf_fini) struct buf         why = {0};
+    DEFER(defence_fini) struct statement_of_defence d = {0}, again = {0};
+    DEFER(buf_fini) struct buf                      why = {0};
     DEFER(json_unref)
     json_t *typed = parse("{'rows':{'D1':{'agrees':true,'text':''},'D2':{'agrees':null},"
                           "'D8':{'agrees':false,'text':' 转账 ',"
@@ -43,8 +43,9 @@ static void typed_answer_is_stored_in_normal_form(void **state)
     DEFER(json_unref) json_t *stored = defence_encode(&d);
     assert_true(json_equal(stored, normal));
     assert_ok(defence_decode(stored, &again));
-    assert_int_equal(again.rows[defence_row_find("D2")].stance, DEFENCE_SILENT);
-    assert_int_equal(money_fen(again.paid[0].amount), 500000);
+    assert_int_equal(again.row_replies[defence_find_complaint_row_index("D2")].stance,
+                     DEFENCE_SILENT);
+    assert_int_equal(money_fen(again.alleged_repayments[0].amount), 500000);
 }
 
 static void wrong_answers_name_their_cause(void **state)
@@ -60,9 +61,9 @@ static void wrong_answers_name_their_cause(void **state)
         {"{'mediation':'maybe'}", "调解意愿"}};
     (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
-        DEFER(defence_fini) struct defence d = {0};
-        DEFER(buf_fini) struct buf         why = {0};
-        DEFER(json_unref) json_t          *typed = parse(cases[i][0]);
+        DEFER(defence_fini) struct statement_of_defence d = {0};
+        DEFER(buf_fini) struct buf                      why = {0};
+        DEFER(json_unref) json_t                       *typed = parse(cases[i][0]);
         assert_int_equal(defence_parse_input(typed, today, FORM_BY_PARTY, &d, &why), GZ_MALFORMED);
         assert_ok(buf_add_byte(&why, 0));
         assert_non_null(strstr((const char *)why.p, cases[i][1]));
@@ -75,7 +76,8 @@ static void role_needs_the_whole_name(void **state)
     DEFER(json_unref) json_t *filing = parse(line);
     (void)state;
     for (int i = 0; i < 3; i++) {
-        const struct filed_suit suit = {.line = filing, .place = i + 2};
+        const struct filed_suit_defendant_view suit = {.filing_json = filing,
+                                                       .defendant_position = i + 2};
         assert_string_equal(filed_suit_defendant_role(&suit), roles[i]);
     }
 #define NAMESAKE(number) "{'role':'defendant','name':'李娜','id_number':'" number "'}"
@@ -85,17 +87,17 @@ static void role_needs_the_whole_name(void **state)
         "{'elements':{'borrower':'李娜','guarantor':'李娜','collateral_provider':'李娜（尾号3333）'},"
         "'participants':[" NAMESAKE("91111") "," NAMESAKE("92222") "," NAMESAKE("93333") "]}");
     for (int i = 0; i < 3; i++)
-        assert_string_equal(
-            filed_suit_defendant_role(&(struct filed_suit){.line = shared, .place = i + 1}),
-            by_place[i]);
+        assert_string_equal(filed_suit_defendant_role(&(struct filed_suit_defendant_view){
+                                .filing_json = shared, .defendant_position = i + 1}),
+                            by_place[i]);
 }
 
 static void assert_asked(const json_t *filing, const char *expected)
 {
-    DEFER(defence_questions_fini) struct defence_questions asked = {0};
-    DEFER(buf_fini) struct buf                             rows = {0};
-    assert_ok(
-        defence_questions_read(&(struct filed_suit){filing, "某法院", NULL, 3}, "您", &asked));
+    DEFER(defence_questionnaire_fini) struct defence_questionnaire asked = {0};
+    DEFER(buf_fini) struct buf                                     rows = {0};
+    assert_ok(defence_questionnaire_build(
+        &(struct filed_suit_defendant_view){filing, "某法院", NULL, 3}, "您", &asked));
     for (const struct defence_question *q = asked.list; q < asked.list + asked.n; q++) {
         for (size_t i = 0; i < q->rows_n; i++)
             assert_ok(buf_add_str(&rows, defence_rows[q->rows[i]].key));

@@ -1,5 +1,5 @@
 /* From a defendant's replies to the rows of his answer. The people are invented. */
-#include "app/court/answer/defence_replies.h"
+#include "app/court/answer/questionnaire_to_defence.h"
 
 #include "check.h"
 #include "host/json_ref.h"
@@ -30,24 +30,26 @@ static const struct {
 enum { ACCELERATION, COSTS, SUMS, NOTICE = 6, GROUP = 8, OTHER = 15 };
 enum { COMBINATIONS = 6561 }; /* three choices for each question of a group */
 
-static void ask(const char *line, struct defence_questions *out)
+static void ask(const char *line, struct defence_questionnaire *out)
 {
     DEFER(json_unref) json_t *filing = json_quoted(line);
-    assert_ok(defence_questions_read(&(struct filed_suit){filing, "某法院", NULL, 2}, "您", out));
+    assert_ok(defence_questionnaire_build(
+        &(struct filed_suit_defendant_view){filing, "某法院", NULL, 2}, "您", out));
 }
 
-static const struct defence_question *find(const struct defence_questions *q, const char *number)
+static const struct defence_question *find(const struct defence_questionnaire *q,
+                                           const char                         *number)
 {
     for (size_t i = 0; i < q->n; i++)
         if (q->list[i].number == strtol(number, NULL, 10)) return &q->list[i];
     return NULL;
 }
 
-static enum gz_err fill(const struct defence_questions *q, json_t *typed, struct defence *out,
-                        struct buf *why)
+static enum gz_err fill(const struct defence_questionnaire *q, json_t *typed,
+                        struct statement_of_defence *out, struct buf *why)
 {
     DEFER(json_unref) json_t *owned = typed, *rows = NULL;
-    TRY(defence_replies_apply(q, owned, &rows, why));
+    TRY(defence_from_questionnaire_replies(q, owned, &rows, why));
     return defence_parse_input(rows, (struct date){2026, 12, 26}, FORM_BY_PARTY, out, why);
 }
 
@@ -68,33 +70,34 @@ static enum defence_stance expected_stance(const enum defence_stance *said, cons
     return i == SUMS && said[i] == DEFENCE_AGREES && rests_on_open_claim ? DEFENCE_SILENT : said[i];
 }
 
-static void assert_combination(const struct defence_questions *q, const enum defence_stance *said)
+static void assert_combination(const struct defence_questionnaire *q,
+                               const enum defence_stance          *said)
 {
-    static const char *const           choices[] = {"unsure", "yes", "no"};
-    DEFER(defence_fini) struct defence d = {0};
-    DEFER(buf_fini) struct buf         why = {0};
-    json_t                            *replies = json_object();
+    static const char *const                        choices[] = {"unsure", "yes", "no"};
+    DEFER(defence_fini) struct statement_of_defence d = {0};
+    DEFER(buf_fini) struct buf                      why = {0};
+    json_t                                         *replies = json_object();
     for (size_t i = 0; i < COUNT_OF(table); i++)
         json_object_set_new(replies, table[i].number,
                             json_pack("{s:s, s:s}", "choice", choices[said[i]], "claim",
-                                      find(q, table[i].number)->claim));
+                                      find(q, table[i].number)->full_bank_statement));
     assert_ok(fill(q, json_pack("{s:o}", "replies", replies), &d, &why));
     for (size_t row = 0; row < DEFENCE_ROWS; row++)
-        assert_int_equal(d.rows[row].stance, expected_stance(said, defence_rows[row].key));
-    assert_int_equal(d.notice.stance, said[NOTICE]);
-    assert_int_equal(d.other.stance, said[OTHER]);
+        assert_int_equal(d.row_replies[row].stance, expected_stance(said, defence_rows[row].key));
+    assert_int_equal(d.acceleration_notice.stance, said[NOTICE]);
+    assert_int_equal(d.further_defences.stance, said[OTHER]);
 }
 
 /* Both groups of eight questions run through all their combinations, at different paces. */
 static void each_combination_ticks_only_what_was_asked(void **state)
 {
-    DEFER(defence_questions_fini) struct defence_questions q = {0};
-    enum defence_stance                                    said[COUNT_OF(table)];
+    DEFER(defence_questionnaire_fini) struct defence_questionnaire q = {0};
+    enum defence_stance                                            said[COUNT_OF(table)];
     (void)state;
     ask(SUIT(EVERY_ROW), &q);
     assert_int_equal(q.n, COUNT_OF(table) + 1); /* and mediation */
     for (size_t i = 0; i < COUNT_OF(table); i++)
-        assert_non_null(strstr(find(&q, table[i].number)->asks, table[i].word));
+        assert_non_null(strstr(find(&q, table[i].number)->text, table[i].word));
     for (size_t n = 0; n < COMBINATIONS; n++) {
         size_t digits = n + n * 1234 % COMBINATIONS * COMBINATIONS;
         for (size_t i = 0; i < 2 * GROUP; i++, digits /= 3)
@@ -105,18 +108,18 @@ static void each_combination_ticks_only_what_was_asked(void **state)
 
 static void a_matured_loan_has_no_question_about_acceleration(void **state)
 {
-    DEFER(defence_questions_fini) struct defence_questions q = {0};
-    DEFER(defence_fini) struct defence                     d = {0};
-    DEFER(buf_fini) struct buf                             why = {0};
+    DEFER(defence_questionnaire_fini) struct defence_questionnaire q = {0};
+    DEFER(defence_fini) struct statement_of_defence                d = {0};
+    DEFER(buf_fini) struct buf                                     why = {0};
     (void)state;
     ask(SUIT(",'early_maturity':'否'"), &q);
     assert_true(find(&q, "11") == NULL && find(&q, "14") == NULL);
     assert_ok(fill(&q,
                    json_pack("{s:{s:{s:s, s:s, s:[s, s]}}}", "replies", "6", "choice", "yes",
-                             "claim", find(&q, "6")->claim, "rows", "B1", "B8"),
+                             "claim", find(&q, "6")->full_bank_statement, "rows", "B1", "B8"),
                    &d, &why));
-    assert_int_equal(d.rows[defence_row_find("B8")].stance, DEFENCE_AGREES);
-    assert_int_equal(d.rows[defence_row_find("B2")].stance, DEFENCE_SILENT);
+    assert_int_equal(d.row_replies[defence_find_complaint_row_index("B8")].stance, DEFENCE_AGREES);
+    assert_int_equal(d.row_replies[defence_find_complaint_row_index("B2")].stance, DEFENCE_SILENT);
 }
 
 static void wrong_replies_name_their_cause(void **state)
@@ -130,12 +133,12 @@ static void wrong_replies_name_their_cause(void **state)
         {"{'replies':{'14':{'choice':'yes'}}}", "已经变更"},
         {"{'replies':{'8':{'choice':'yes','text':'但是'}}}", "请选择有异议"},
         {"{'replies':{},'rows':{'B3':{'agrees':true}}}", "只用其中一种"}};
-    DEFER(defence_questions_fini) struct defence_questions q = {0};
+    DEFER(defence_questionnaire_fini) struct defence_questionnaire q = {0};
     (void)state;
     ask(SUIT(EVERY_ROW), &q);
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
-        DEFER(defence_fini) struct defence d = {0};
-        DEFER(buf_fini) struct buf         why = {0};
+        DEFER(defence_fini) struct statement_of_defence d = {0};
+        DEFER(buf_fini) struct buf                      why = {0};
         assert_int_not_equal(fill(&q, json_quoted(cases[i][0]), &d, &why), GZ_OK);
         assert_ok(buf_add_byte(&why, 0));
         assert_non_null(strstr((const char *)why.p, cases[i][1]));

@@ -1,5 +1,5 @@
 /* The complaint that a court lays out from a filing's elements. */
-#include "app/court/answer/filed_complaint.h"
+#include "app/court/answer/filed_complaint_rendering.h"
 
 #include "check.h"
 #include "host/json_ref.h"
@@ -23,7 +23,7 @@ static json_t *lay_out(void)
     DEFER(json_unref) json_t    *filing = json_loads(line, 0, NULL);
     const struct filed_complaint c = {filing, "某法院"};
     assert_non_null(filing);
-    assert_ok(filed_complaint_write(&c, &text));
+    assert_ok(filed_complaint_render_json(&c, &text));
     json_t *paper = json_loadb((const char *)text.p, text.n, 0, NULL);
     assert_non_null(paper);
     return paper;

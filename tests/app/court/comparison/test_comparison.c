@@ -1,5 +1,5 @@
 /* A complaint beside its evidence: what is forged differs, what is not disclosed never matches. */
-#include "app/court/comparison/comparison.h"
+#include "app/court/comparison/complaint_evidence_comparison.h"
 
 #include "app/court/filing_json_helpers.h"
 #include "app/loan/claim_from_disclosed_records.h"
@@ -31,8 +31,8 @@ static const char line_text[] =
     "'guarantor':'罗春燕','interest_until':'2026-07-30','principal':'100000.00',"
     "'term_interest':'2312.78','penalty_interest':'575.00','compound_interest':'13.30'}}";
 
-static json_t                    *line, *evidence, *delivered;
-static struct record_completeness standing;
+static json_t                          *line, *evidence, *delivered;
+static struct loan_records_completeness standing;
 
 static int read_suit(void **state)
 {
@@ -49,7 +49,7 @@ static int free_suit(void **state)
     json_decref(evidence);
     json_decref(delivered);
     delivered = NULL;
-    standing = (struct record_completeness){0};
+    standing = (struct loan_records_completeness){0};
     return 0;
 }
 
@@ -71,10 +71,10 @@ static json_t *cited_records(void)
 static void compare_filing(struct comparison_outcome *out)
 {
     DEFER(proved_records_fini) struct proved_records proved = {0};
-    DEFER(loan_records_fini) struct loan_records     held = {.standing = standing};
-    assert_ok(proved_records_read(evidence, &proved));
-    assert_ok(proved_records_of(delivered, &held.counted));
-    assert_ok(comparison_run_all(
+    DEFER(loan_records_fini) struct loan_records     held = {.completeness = standing};
+    assert_ok(proved_records_from_evidence(evidence, &proved));
+    assert_ok(proved_records_from_json_array(delivered, &held.counted));
+    assert_ok(comparison_run_all_checks(
         &(struct comparison_input){line, &proved, &held, claim_from_disclosed_records}, out));
 }
 
@@ -310,11 +310,11 @@ static void what_is_not_disclosed_is_unchecked(void **state)
 
 #define WHOLE "截至2026年8月20日记录连续，共9条"
 
-static void deliver_cited_records(enum completeness_verdict result)
+static void deliver_cited_records(enum loan_records_completeness_verdict result)
 {
     json_decref(delivered);
     delivered = json_deep_copy(cited_records());
-    standing = (struct record_completeness){result, {2026, 8, 20}, .entries_n = 9};
+    standing = (struct loan_records_completeness){result, {2026, 8, 20}, .entries_n = 9};
 }
 
 static void add_repayment(json_t *list, const char *id, const char *day, const char *more)
@@ -342,9 +342,9 @@ static void assert_review(const char *says, const char *listed)
     DEFER(comparison_outcome_fini) struct comparison_outcome compared = {0};
     DEFER(buf_fini) struct buf                               found = {0};
     compare_filing(&compared);
-    POOL_EACH(r, compared.records.repayments)
-        if (r->kind != REPAYMENT_CITED)
-            assert_ok(buf_addf(&found, "%s %s %s;", repayment_relation_name(r->kind),
+    POOL_EACH(r, compared.repayment_review.repayments)
+        if (r->relation != REPAYMENT_IN_COMPLAINT)
+            assert_ok(buf_addf(&found, "%s %s %s;", repayment_relation_name(r->relation),
                                repayment_ruling_name(r->ruling), r->key));
     assert_ok(buf_add_byte(&found, 0));
     assert_string_equal((const char *)found.p, listed);
@@ -359,14 +359,15 @@ static void only_whole_records_without_a_period_match(void **state)
     static const char *const rows[] = {
         [CHAIN_NONE] = "unchecked wait",  [CHAIN_CONTRADICTED] = "differs bad",
         [CHAIN_GAP] = "differs bad",      [CHAIN_WITHHELD] = "differs bad",
-        [CHAIN_STALE] = "unchecked wait", [CHAIN_WHOLE] = "matches ok"};
+        [CHAIN_STALE] = "unchecked wait", [CHAIN_COMPLETE] = "matches ok"};
     (void)state;
-    for (enum completeness_verdict result = CHAIN_NONE; result < CHAIN_RESULTS; result++) {
+    for (enum loan_records_completeness_verdict result = CHAIN_NONE; result < CHAIN_RESULTS;
+         result++) {
         deliver_cited_records(result);
         assert_row(RECORDS_TITLE, rows[result]);
         assert_row("本金", "matches ok");
     }
-    standing.periods[standing.periods_n++] =
+    standing.periods_without_records[standing.periods_n++] =
         (struct period_without_records){{2026, 7, 2}, {2026, 8, 20}, 49};
     NEVER_SAYS("相符", assert_row(RECORDS_TITLE, "unchecked wait"));
     assert_review(WHOLE "；2026年7月2日至2026年8月20日（49天），该期间无法排除遗漏", "");
@@ -377,17 +378,17 @@ static void only_whole_records_without_a_period_match(void **state)
 static void an_omitted_repayment_counts_once_and_is_a_mismatch(void **state)
 {
     (void)state;
-    deliver_cited_records(CHAIN_WHOLE);
+    deliver_cited_records(CHAIN_COMPLETE);
     add_repayment(delivered, "a", "07-21", "'transaction_no':'T1'");
     add_repayment(delivered, "b", "07-21", "'transaction_no':'T1'");
     assert_review(WHOLE "；起诉状未计入的还款1笔，共10,000.00元；"
                         "按全部记录重算，本息为92,882.66元，起诉状多计10,018.42元",
                   "omitted counted a/2026-07-21/10000.00;");
     assert_rows("differs", "本金 期内利息 罚息 复利 还款记录完整性 ");
-    standing.result = CHAIN_GAP;
+    standing.verdict = CHAIN_GAP;
     assert_review(NULL, "omitted open a/2026-07-21/10000.00;");
     assert_rows("differs", "还款记录完整性 ");
-    standing.result = CHAIN_WHOLE;
+    standing.verdict = CHAIN_COMPLETE;
     add_repayment(delivered, "c", "08-05", "'transaction_no':'T2','reverses':'T1'");
     assert_review(WHOLE, "");
     assert_rows("differs", "");
@@ -401,7 +402,7 @@ static void a_later_repayment_is_listed_until_an_amendment_includes_it(void **st
                                              {"penalty_interest", "17.81"},
                                              {"compound_interest", "0.00"}};
     (void)state;
-    deliver_cited_records(CHAIN_WHOLE);
+    deliver_cited_records(CHAIN_COMPLETE);
     add_repayment(delivered, "a", "07-31", "'transaction_no':'T1'");
     assert_review(WHOLE "；起诉后还款1笔，共10,000.00元", "later open a/2026-07-31/10000.00;");
     assert_rows("differs", "");
@@ -425,7 +426,7 @@ static void a_correction_gives_a_repayment_another_key(void **state)
 static void another_notes_repayment_is_not_listed(void **state)
 {
     (void)state;
-    deliver_cited_records(CHAIN_WHOLE);
+    deliver_cited_records(CHAIN_COMPLETE);
     json_t *other = json_deep_copy(json_array_get(delivered, 1));
     set_text(other, "id", "e");
     set_text(json_object_get(other, "fields"), "note_no", "JJ-2");
@@ -441,7 +442,7 @@ static void assert_unproved(const char *words)
     DEFER(comparison_outcome_fini) struct comparison_outcome compared = {0};
     DEFER(buf_fini) struct buf                               text = {0};
     compare_filing(&compared);
-    assert_ok(records_review_add_open_questions(&compared.records, &text));
+    assert_ok(repayment_review_describe_doubts(&compared.repayment_review, &text));
     assert_ok(buf_add_byte(&text, 0));
     if (strstr((const char *)text.p, words) == NULL) fail_msg("%s", (const char *)text.p);
 }
@@ -449,7 +450,7 @@ static void assert_unproved(const char *words)
 static void a_repayment_does_not_vanish_without_a_word(void **state)
 {
     (void)state;
-    deliver_cited_records(CHAIN_WHOLE);
+    deliver_cited_records(CHAIN_COMPLETE);
     add_repayment(delivered, "a", "07-21", "'transaction_no':'T1'");
     add_repayment(delivered, "b", "08-05", "'transaction_no':'T2','reverses':'T1'");
     assert_unproved("2026年7月21日的还款所作的冲正或更正");
@@ -468,7 +469,7 @@ static void a_repayment_does_not_vanish_without_a_word(void **state)
 static void a_complaint_gains_nothing_by_leaving_out_its_basis(void **state)
 {
     (void)state;
-    deliver_cited_records(CHAIN_WHOLE);
+    deliver_cited_records(CHAIN_COMPLETE);
     add_repayment(delivered, "a", "07-21", "'transaction_no':'T1'");
     json_object_del(json_object_get(line, "elements"), "interest_until");
     assert_review(NULL, "omitted open a/2026-07-21/10000.00;");
@@ -482,13 +483,13 @@ static void a_complaint_gains_nothing_by_leaving_out_its_basis(void **state)
 static void a_later_claimed_default_hides_no_period(void **state)
 {
     (void)state;
-    deliver_cited_records(CHAIN_WHOLE);
+    deliver_cited_records(CHAIN_COMPLETE);
     standing.default_on = (struct date){2026, 7, 10};
     assert_row(RECORDS_TITLE, "matches ok");
     standing.default_on = (struct date){2027, 1, 1};
     assert_review(WHOLE "；2026年7月2日至2026年8月20日（49天），该期间无法排除遗漏", "");
     standing.default_on = (struct date){2026, 8, 1};
-    standing.periods[standing.periods_n++] =
+    standing.periods_without_records[standing.periods_n++] =
         (struct period_without_records){{2026, 8, 1}, {2026, 8, 15}, 14};
     assert_review(WHOLE "；2026年7月2日至2026年8月15日（44天），该期间无法排除遗漏", "");
 }
@@ -497,7 +498,7 @@ static void a_second_contracts_cited_repayment_is_not_omitted(void **state)
 {
     (void)state;
     add_repayment(cited_records(), "a", "07-21", "'contract_no':'HT-2'");
-    deliver_cited_records(CHAIN_WHOLE);
+    deliver_cited_records(CHAIN_COMPLETE);
     set_element("contract_number.2", "HT-2");
     assert_review(WHOLE, "");
     add_repayment(delivered, "b", "07-22", "'contract_no':'HT-2'");

@@ -1,10 +1,10 @@
 /* What the complaint asks of each defendant, and a guarantor's period. */
-#include "app/court/desk/claimed_liability.h"
+#include "app/court/desk/defendant_liability.h"
 
 #include "app/court/quoted_json.h"
 #include "check.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 
 #define DEFENDANT(name) "{'role':'defendant','type':'person','name':'" name "'}"
 #define NOTICE(seq, to, delivery, day)                                                             \
@@ -29,48 +29,50 @@ static const char evidence_text[] = "["
     NOTICE(5, "王伟", "已送达", "2024-03-04") "]";
 /* clang-format on */
 
-static struct case_defendant defendants[] = {{.place = 1, .name = "王伟", .number = "1"},
-                                             {.place = 2, .name = "王伟", .number = "2"},
-                                             {.place = 3, .name = "李芳", .number = "3"},
-                                             {.place = 4, .name = "赵强", .number = "4"},
-                                             {.place = 5, .name = "孙丽", .number = "5"}};
+static struct case_defendant defendants[] = {{.position = 1, .name = "王伟", .id_number = "1"},
+                                             {.position = 2, .name = "王伟", .id_number = "2"},
+                                             {.position = 3, .name = "李芳", .id_number = "3"},
+                                             {.position = 4, .name = "赵强", .id_number = "4"},
+                                             {.position = 5, .name = "孙丽", .id_number = "5"}};
 
-static void open_contest(json_t *line, struct contest *c)
+static void open_contest(json_t *line, struct case_dispute *c)
 {
-    c->of.open.line.stored = line;
-    c->of.open.line.elements = json_object_get(line, "elements");
-    c->of.open.status.received_on = (struct date){2026, 10, 9};
-    c->of.defendants = defendants;
-    c->of.defendants_n = COUNT_OF(defendants);
+    c->court_case.decoded.filing.stored = line;
+    c->court_case.decoded.filing.elements = json_object_get(line, "elements");
+    c->court_case.decoded.status.received_on = (struct date){2026, 10, 9};
+    c->court_case.defendants = defendants;
+    c->court_case.defendants_n = COUNT_OF(defendants);
 }
 
-static void set_terms(const struct contest *c, const char *terms)
+static void set_terms(const struct case_dispute *c, const char *terms)
 {
-    assert_ok(json_put(c->of.open.line.elements, "guarantee_content.2", json_string(terms)));
+    assert_ok(
+        json_put(c->court_case.decoded.filing.elements, "guarantee_content.2", json_string(terms)));
 }
 
 static void each_defendant_has_his_own_claim(void **state)
 {
-    static const struct award_defendant wanted[] = {{.claimed = LIABLE_DEBTOR},
-                                                    {.claimed = LIABLE_GENERAL},
-                                                    {.claimed = LIABLE_JOINT, .limit = 50000000},
-                                                    {.claimed = LIABLE_THING, .limit = 20000000},
-                                                    {.claimed = LIABLE_THING}};
-    DEFER(json_unref) json_t           *line = read_quoted(line_text);
-    struct contest                      c = {0};
+    static const struct award_defendant wanted[] = {
+        {.claimed_liability = LIABLE_DEBTOR},
+        {.claimed_liability = LIABLE_GENERAL},
+        {.claimed_liability = LIABLE_JOINT, .limit = 50000000},
+        {.claimed_liability = LIABLE_COLLATERAL, .limit = 20000000},
+        {.claimed_liability = LIABLE_COLLATERAL}};
+    DEFER(json_unref) json_t *line = read_quoted(line_text);
+    struct case_dispute       c = {0};
     (void)state;
     open_contest(line, &c);
     for (size_t i = 0; i < COUNT_OF(wanted); i++) {
-        const struct award_defendant party = claimed_liability_of(&c, &defendants[i]);
-        assert_int_equal(party.claimed, wanted[i].claimed);
+        const struct award_defendant party = defendant_claimed_liability(&c, &defendants[i]);
+        assert_int_equal(party.claimed_liability, wanted[i].claimed_liability);
         assert_true(party.limit == wanted[i].limit && !party.is_principal_limit);
         assert_int_equal(party.has_collateral, i == 3);
     }
     set_terms(&c, "担保的最高本金余额为 50 万元");
-    const struct award_defendant limited = claimed_liability_of(&c, &defendants[2]);
+    const struct award_defendant limited = defendant_claimed_liability(&c, &defendants[2]);
     assert_true(limited.limit == 50000000 && limited.is_principal_limit);
     set_terms(&c, "最高额为伍拾万元");
-    assert_true(claimed_liability_of(&c, &defendants[2]).has_unread_limit);
+    assert_true(defendant_claimed_liability(&c, &defendants[2]).has_unread_limit);
 }
 
 static void assert_day(struct date day, const char *wanted)
@@ -83,25 +85,25 @@ static void a_demand_within_the_period_keeps_a_joint_guarantor(void **state)
 {
     const struct date         due = {2024, 2, 20};
     DEFER(json_unref) json_t *line = read_quoted(line_text), *checked = read_quoted(evidence_text);
-    DEFER(contest_evidence_fini) struct contest_evidence e = {0};
-    struct contest                                       c = {0};
+    DEFER(dispute_evidence_fini) struct dispute_evidence e = {0};
+    struct case_dispute                                  c = {0};
     (void)state;
     open_contest(line, &c);
-    assert_ok(proved_records_read(checked, &e.proved));
-    struct guarantee_period p = guarantee_period_of(&c, &e, &defendants[2], due);
+    assert_ok(proved_records_from_evidence(checked, &e.proved));
+    struct guarantee_period p = guarantee_period_check_expiry(&c, &e, &defendants[2], due);
     assert_day(p.until, "2025-08-20");
-    assert_true(p.demand_item == 3 && !p.is_missed);
+    assert_true(p.demand_evidence_number == 3 && !p.is_missed);
     set_terms(&c, AFTER_MATURITY "三个月");
-    p = guarantee_period_of(&c, &e, &defendants[2], due);
-    assert_true(p.demand_item == 4 && p.is_missed);
+    p = guarantee_period_check_expiry(&c, &e, &defendants[2], due);
+    assert_true(p.demand_evidence_number == 4 && p.is_missed);
     set_terms(&c, AFTER_MATURITY "3年");
-    assert_int_equal(guarantee_period_of(&c, &e, &defendants[2], due).months, 36);
+    assert_int_equal(guarantee_period_check_expiry(&c, &e, &defendants[2], due).months, 36);
     set_terms(&c, "保证期间至2027年");
-    assert_day(guarantee_period_of(&c, &e, &defendants[2], due).until, "");
+    assert_day(guarantee_period_check_expiry(&c, &e, &defendants[2], due).until, "");
     /* The notice to 王伟 may be the borrower's. */
-    p = guarantee_period_of(&c, &e, &defendants[1], due);
+    p = guarantee_period_check_expiry(&c, &e, &defendants[1], due);
     assert_day(p.until, "2024-08-20");
-    assert_true(p.is_statutory && p.demand_item == 0 && p.is_missed);
+    assert_true(p.is_statutory && p.demand_evidence_number == 0 && p.is_missed);
 }
 
 int main(void)

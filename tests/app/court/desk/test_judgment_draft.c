@@ -4,13 +4,13 @@
 
 #include <stdio.h>
 
-#include "app/court/court_rules.h"
-#include "app/court/desk/claimed_liability.h"
+#include "app/court/court_filing_rules.h"
+#include "app/court/desk/defendant_liability.h"
 #include "app/court/filing_status.h"
 #include "app/court/quoted_json.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
-#include "litigation/judged/operative_part_check.h"
+#include "litigation/judged/judgment_orders_pdf_check.h"
 
 #define BANK "云汀银行股份有限公司青棠支行"
 #define FIRM "云汀市禾丰食品有限公司"
@@ -86,25 +86,25 @@ struct trial {
 
 enum { DEFENDANTS_MAX = 4 };
 struct drafted {
-    struct court           court;
-    struct court_rules    *rules;
-    json_t                *status, *answer;
-    struct submitted_paper paper;
-    struct case_defendant  defendants[DEFENDANTS_MAX];
-    struct defence         answers[DEFENDANTS_MAX];
-    struct issue           issues[TOPIC_COSTS + DEFENDANTS_MAX];
-    struct contest         contest;
-    struct case_judgment   judgment;
-    struct buf             text; /* ends with a NUL */
+    struct court                court;
+    struct court_rules         *rules;
+    json_t                     *status, *answer;
+    struct submitted_document   paper;
+    struct case_defendant       defendants[DEFENDANTS_MAX];
+    struct statement_of_defence answers[DEFENDANTS_MAX];
+    struct disputed_issue       issues[TOPIC_COSTS + DEFENDANTS_MAX];
+    struct case_dispute         contest;
+    struct proposed_judgment    judgment;
+    struct buf                  text; /* ends with a NUL */
 };
 
 static void drafted_fini(struct drafted *d)
 {
     buf_fini(&d->text);
-    case_judgment_fini(&d->judgment);
+    proposed_judgment_fini(&d->judgment);
     defence_fini(d->answers);
-    court_progress_fini(&d->contest.of.open.status.course);
-    filing_content_fini(&d->contest.of.open.line);
+    court_progress_fini(&d->contest.court_case.decoded.status.progress);
+    filing_content_fini(&d->contest.court_case.decoded.filing);
     json_decref(d->status);
     json_decref(d->answer);
     court_rules_close(&d->rules);
@@ -127,19 +127,20 @@ static void open_suit(const struct trial *t, struct drafted *d)
                              read_joined(json_string_value(roll), t->more_parties, "]"), "elements",
                              read_quoted(usual_elements), "evidence",
                              read_quoted("[{'number':1,'name':'借款合同'}]"));
-    struct party_case *c = &d->contest.of;
+    struct case_with_defendants *c = &d->contest.court_case;
     assert_int_equal(json_object_update(json_object_get(line, "elements"), more), 0);
-    assert_ok(filing_content_decode(line, &c->open.line));
+    assert_ok(filing_content_decode(line, &c->decoded.filing));
     assert_ok(court_rules_open("", &d->rules, &why));
     d->court.rules = d->rules;
     d->status = read_joined("{'state':'accepted','docket':[{'code':'received'}",
                             t->steps ? t->steps : PROCEDURE("simple") HEARING ABSENT(3), "]}");
-    assert_ok(filing_status_progress(d->status, c->open.line.roll, &c->open.status.course));
-    c->desk = (struct court_desk){&d->court, .who.person = "钟衡"};
+    assert_ok(filing_status_decode_case_progress(d->status, c->decoded.filing.participants_json,
+                                                 &c->decoded.status.progress));
+    c->desk = (struct court_staff_context){&d->court, .user.person = "钟衡"};
     c->suit = (struct filing_row){.state = COURT_ACCEPTED, .court = "鲁9902"};
-    c->open.today = (struct date){2026, 12, 17};
-    c->open.status.received_on = (struct date){2026, 10, 9};
-    c->open.status.case_number = "（2026）鲁9902民初1234号";
+    c->decoded.today = (struct date){2026, 12, 17};
+    c->decoded.status.received_on = (struct date){2026, 10, 9};
+    c->decoded.status.case_number = "（2026）鲁9902民初1234号";
     strcpy(c->court_name, "云汀市青棠区人民法院");
 }
 
@@ -149,30 +150,30 @@ static void list_issues(const struct trial *t, struct drafted *d)
         "合同签订", "借款发放",      "借款期限、还款方式和提前到期",
         "借款利率", "还款和逾期",    "欠款金额",
         "担保",     "费用和其他事项"};
-    struct contest *c = &d->contest;
+    struct case_dispute *c = &d->contest;
     c->issues = d->issues;
     c->answers = d->answers;
-    c->of.defendants = d->defendants;
+    c->court_case.defendants = d->defendants;
     for (int topic = TOPIC_CONTRACT; topic <= TOPIC_COSTS; topic++) {
-        struct issue *issue = &d->issues[c->issues_n++];
-        *issue = (struct issue){ISSUE_TOPIC, .number = topic};
+        struct disputed_issue *issue = &d->issues[c->issues_n++];
+        *issue = (struct disputed_issue){ISSUE_TOPIC, .number = topic};
         (void)snprintf(issue->key, sizeof issue->key, "topic-%d", topic);
         (void)snprintf(issue->title, sizeof issue->title, "%s", titles[topic - 1]);
     }
-    POOL_EACH(p, c->of.open.line.parties) {
+    POOL_EACH(p, c->court_case.decoded.filing.parties) {
         if (p->role != CASE_DEFENDANT) continue;
-        d->defendants[c->of.defendants_n++] =
-            (struct case_defendant){p->place, p, p->name, .number = p->number};
-        if (!court_progress_has_party(&c->of.open.status.course, p->place)) continue;
-        struct issue *issue = &d->issues[c->issues_n++];
-        *issue = (struct issue){ISSUE_LIABILITY, .number = p->place};
-        (void)snprintf(issue->key, sizeof issue->key, "party-%d", p->place);
+        d->defendants[c->court_case.defendants_n++] =
+            (struct case_defendant){p->position, p, p->name, .id_number = p->id_number};
+        if (!court_case_has_party(&c->court_case.decoded.status.progress, p->position)) continue;
+        struct disputed_issue *issue = &d->issues[c->issues_n++];
+        *issue = (struct disputed_issue){ISSUE_LIABILITY, .number = p->position};
+        (void)snprintf(issue->key, sizeof issue->key, "party-%d", p->position);
     }
     if (t->answer == NULL) return;
     d->answer = read_quoted(t->answer);
-    d->paper =
-        (struct submitted_paper){.step = {.kind = PARTY_PAPER_ANSWER, .came_on = {2026, 12, 5}},
-                                 .content.answer = d->answer};
+    d->paper = (struct submitted_document){
+        .machine_state = {.kind = PARTY_PAPER_ANSWER, .received_on = {2026, 12, 5}},
+        .content.answer = d->answer};
     d->defendants->papers = &d->paper;
     d->defendants->papers_n = 1;
     assert_ok(defence_decode(d->answer, d->answers));
@@ -181,41 +182,43 @@ static void list_issues(const struct trial *t, struct drafted *d)
 /* Where the judge has found nothing, the assertion is upheld and the defendant is a debtor. */
 static void decide(const struct trial *t, struct drafted *d)
 {
-    const struct contest *c = &d->contest;
-    struct case_award    *a = &d->judgment.award;
+    const struct case_dispute *c = &d->contest;
+    struct case_award         *a = &d->judgment.award;
     DEFER(json_unref)
     json_t *question = read_quoted(
         t->question ? t->question : LOAN("'annual_rate':'4.35','penalty_rate':'6.525'"));
     DEFER(recalculated_claim_fini) struct recalculated_claim recorded = {0};
-    struct claimed_sums                                      claimed = {.is_until_paid = true};
+    struct claimed_sums claimed = {.claims_interest_until_paid = true};
     *a = (struct case_award){
         c, .findings = {read_joined("{", t->findings, "}"), .choices = t->choices},
         .outcomes = calloc(c->issues_n, sizeof *a->outcomes),
         .parties = calloc(DEFENDANTS_MAX, sizeof *a->parties), .has_claim = true};
     struct award_decision_input in = {&a->claim, .parties = a->parties};
-    assert_ok(json_add_text(question, &a->question));
-    assert_ok(claim_recalculate_with_findings(buf_bytes(&a->question), &claimed,
+    assert_ok(json_add_text(question, &a->calculation_input));
+    assert_ok(claim_recalculate_with_findings(buf_bytes(&a->calculation_input), &claimed,
                                               &(struct judge_findings_of_fact){0}, &recorded));
-    claimed.parts =
-        t->claimed.principal > 0 ? t->claimed : claim_result_breakdown(&recorded.calculated);
-    claimed.total = claim_split_total(claimed.parts);
+    claimed.parts = t->claimed.principal > 0
+                        ? t->claimed
+                        : claim_result_amounts_by_component(&recorded.calculated);
+    claimed.total = claim_payment_split_total(claimed.parts);
     const struct judge_findings_of_fact facts =
-        findings_calculation_inputs(c, &a->findings, &a->compared.records.repayments);
-    assert_ok(
-        claim_recalculate_with_findings(buf_bytes(&a->question), &claimed, &facts, &a->claim));
+        findings_to_calculation_inputs(c, &a->findings, &a->compared.repayment_review.repayments);
+    assert_ok(claim_recalculate_with_findings(buf_bytes(&a->calculation_input), &claimed, &facts,
+                                              &a->claim));
     for (size_t i = 0; i < c->issues_n; i++) {
         const struct issue_finding found = findings_decode_for_issue(&a->findings, &c->issues[i]);
         a->outcomes[i].result = found.result == RESULT_ABSENT ? RESULT_PROVED : found.result;
         if (c->issues[i].kind == ISSUE_LIABILITY)
-            a->parties[in.parties_n++] =
-                found_liability_of(c, party_case_defendant(&c->of, c->issues[i].number),
-                                   found.result == RESULT_ABSENT ? LIABLE_DEBTOR : found.liability);
+            a->parties[in.parties_n++] = defendant_liability_with_finding(
+                c, case_defendant_at_position(&c->court_case, c->issues[i].number),
+                found.result == RESULT_ABSENT ? LIABLE_DEBTOR : found.liability);
     }
-    in.procedure =
-        docket_last_entry(&c->of.open.status.course.docket, DOCKET_BIT(ACCEPTED), 0)->result;
+    in.procedure = docket_find_last_entry(&c->court_case.decoded.status.progress.docket,
+                                          DOCKET_BIT(ACCEPTED), 0)
+                       ->result;
     award_decide(&in, &a->award);
-    assert_ok(case_judgment_derive(&d->judgment));
-    assert_true(d->judgment.has_part);
+    assert_ok(proposed_judgment_derive_operative_part(&d->judgment));
+    assert_true(d->judgment.has_operative_part);
     d->judgment.is_ready = true;
 }
 
@@ -244,12 +247,13 @@ static void keep_file(const char *name, struct bytes file)
     assert_int_equal(fclose(kept), 0);
 }
 
-static enum operative_part_pdf_match compare(const struct operative_terms *part,
-                                             const struct buf             *text)
+static enum judgment_orders_pdf_match compare(const struct judgment_orders *part,
+                                              const struct buf             *text)
 {
-    DEFER(pool_fini) struct pool    pool = {0};
-    struct operative_part_pdf_check check;
-    assert_ok(operative_part_pdf_check(part, (struct bytes){text->p, text->n - 1}, &pool, &check));
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    struct judgment_orders_pdf_check    check;
+    assert_ok(judgment_orders_check_against_pdf(part, (struct bytes){text->p, text->n - 1}, &pool,
+                                                &check));
     return check.match;
 }
 
@@ -264,7 +268,7 @@ static void draft(struct trial t, struct drafted *d)
     assert_ok(judgment_draft_write(&d->judgment, &file, &why));
     keep_file(t.name, buf_bytes(&file));
     read_docx(buf_bytes(&file), &d->text);
-    if (compare(&d->judgment.part, &d->text) != OPERATIVE_MATCHES)
+    if (compare(&d->judgment.operative_part, &d->text) != ORDERS_MATCH_PDF)
         fail_msg("the comparison fails on %s", d->text.p);
 }
 
@@ -305,7 +309,7 @@ static void an_absent_borrower_gets_all_nine_parts(void **state)
                 "!请补充", "!审　判　长", "!终审");
     /* The appended sheet has the figures too, and must not vouch for orders that were edited. */
     strstr(strstr((char *)d.text.p, "判决如下"), "5,002.50")[0] = '4';
-    assert_int_equal(compare(&d.judgment.part, &d.text), OPERATIVE_DIFFERS);
+    assert_int_equal(compare(&d.judgment.operative_part, &d.text), ORDERS_DIFFER_FROM_PDF);
 }
 
 static void the_other_examples_pass_the_comparison(void **state)
@@ -361,7 +365,7 @@ static void sureties_answer_as_found(void **state)
                 "追偿", "被告赵敏对", "强制执行后仍不能履行的部分", "六、驳回",
                 "被告孙丽可以在判决书送达之日起十五日内，被告赵敏可以在判决书送达之日起三十日内",
                 "审　判　长", "!请补充");
-    assert_string_equal(d.judgment.part.other, "原告就孙丽提供的担保物优先受偿");
+    assert_string_equal(d.judgment.operative_part.other, "原告就孙丽提供的担保物优先受偿");
 
     t.name = "released-and-dropped";
     t.steps = PROCEDURE("simple") STEP("11-03", "dropped", ",'party':6") HEARING;
@@ -371,7 +375,7 @@ static void sureties_answer_as_found(void **state)
     ASSERT_SAYS(&d, "原告撤回对孙丽的起诉", "签名不是本人所签\n鉴定意见可以采信。",
                 "关于被告赵敏的责任。【请补充】", "三、驳回", "由被告" FIRM "负担", "!被告：孙丽",
                 "!追偿", "!第六百九十一条", "!有权在");
-    assert_int_equal(d.judgment.part.liable.n, 3);
+    assert_int_equal(d.judgment.operative_part.liable.n, 3);
 
     t.name = "borrower-not-sued";
     t.steps = PROCEDURE("simple") STEP("11-03", "dropped", ",'party':3") HEARING;
@@ -403,13 +407,14 @@ static void things_and_estates_limit_the_orders(void **state)
                 "第四百二十五条", "第一千一百六十一条",
                 "被告孙丽（在所得遗产实际价值范围内）于本判决", "质押的存单",
                 "合计以250,000.00元为限", "被告李芳在最高额【请补充】元范围内", "!驳回");
-    assert_non_null(strstr(d.judgment.part.other, "孙丽在所得遗产实际价值范围内承担责任"));
+    assert_non_null(
+        strstr(d.judgment.operative_part.other, "孙丽在所得遗产实际价值范围内承担责任"));
     t.name = NULL;
     t.findings = "'topic-7':{'result':'not_proved','text':'未交付'},'party-4':{'result':'none'},"
                  "'party-5':{'result':'none'},'party-6':{'result':'limited'}";
     draft(t, &d);
     ASSERT_SAYS(&d, "原告就存单优先受偿的请求，本院不予支持", "三、驳回", "!有权在");
-    assert_null(strstr(d.judgment.part.other, "优先受偿"));
+    assert_null(strstr(d.judgment.operative_part.other, "优先受偿"));
 }
 
 static void agents_and_amendments_are_named(void **state)
@@ -420,9 +425,9 @@ static void agents_and_amendments_are_named(void **state)
     draft((struct trial){.answer = "{'rows':{'B1':{'agrees':true}},'grounds':'利率过高'}"}, &d);
     d.contest.amended_ms = INT64_C(1797000000000); /* after the answer */
     d.defendants->agents[0] =
-        (struct party_agent){1, AGENT_LIVE, .until = {2027, 1, 1}, "韩律", .relation = "律师"};
+        (struct party_agent){1, AGENT_ACTIVE, .until = {2027, 1, 1}, "韩律", .relation = "律师"};
     d.defendants->agents[1] =
-        (struct party_agent){2, AGENT_ASKED, .until = {2027, 1, 1}, "吴某", .relation = "员工"};
+        (struct party_agent){2, AGENT_PENDING, .until = {2027, 1, 1}, "吴某", .relation = "员工"};
     d.defendants->agents_n = 2;
     d.text.n = 0;
     assert_ok(judgment_draft_write(&d.judgment, &file, &why));
@@ -437,9 +442,10 @@ static struct issue_outcome find_rate_outcome(struct drafted *d)
     DEFER(json_unref)
     json_t            *checks = read_quoted("[{'at':'/elements/annual_rate','result':'matches'}]");
     struct case_award *a = &d->judgment.award;
-    issue_outcomes_find(&(struct issue_outcome_input){&d->contest, &a->evidence, &a->findings,
-                                                      checks, &a->claim, &a->compared.records},
-                        a->outcomes);
+    issue_outcomes_determine(&(struct issue_outcome_input){&d->contest, &a->evidence, &a->findings,
+                                                           checks, &a->claim,
+                                                           &a->compared.repayment_review},
+                             a->outcomes);
     return a->outcomes[TOPIC_RATE - TOPIC_CONTRACT];
 }
 
@@ -466,13 +472,13 @@ static void the_judges_last_word_gives_the_days(void **state)
         struct trial trial;
         int          days;
     } cases[] = {{{.steps = DECIDED("")}, 20},
-                 {{.steps = DECIDED(""), .choices = {true, .days = 15}}, 15},
-                 {{.steps = DECIDED(",'entered':true"), .choices = {true, .days = 15}}, 20}};
+                 {{.steps = DECIDED(""), .choices = {true, .days_to_pay = 15}}, 15},
+                 {{.steps = DECIDED(",'entered':true"), .choices = {true, .days_to_pay = 15}}, 20}};
     DEFER(drafted_fini) struct drafted d = {0};
     (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         draft(cases[i].trial, &d);
-        assert_int_equal(d.judgment.part.days, cases[i].days);
+        assert_int_equal(d.judgment.operative_part.days_to_pay, cases[i].days);
     }
 }
 
@@ -485,7 +491,8 @@ static void a_small_claim_is_short_and_final(void **state)
           &d);
     ASSERT_SAYS(&d, "小额诉讼程序", "第一百六十五条", "十五日内向原告", "负担2,465.84元",
                 "负担500.00元", "直接向原告支付", "本判决为终审判决。", "!上诉", "!事实和理由");
-    assert_true(d.judgment.part.days == 15 && d.judgment.part.is_fee_direct);
+    assert_true(d.judgment.operative_part.days_to_pay == 15 &&
+                d.judgment.operative_part.is_fee_paid_to_plaintiff);
 }
 
 static void every_claim_is_answered(void **state)

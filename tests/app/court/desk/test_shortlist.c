@@ -1,4 +1,4 @@
-#include "app/court/desk/top_rows.h"
+#include "app/court/desk/top_n_rows.h"
 #include "check.h"
 #include "host/json_ref.h"
 
@@ -11,19 +11,19 @@ static uint8_t order_of(int row)
 
 static void check_first_rows(size_t max)
 {
-    DEFER(top_rows_fini) struct top_rows list = {.max = max};
-    DEFER(json_unref) json_t            *expected = json_array();
+    DEFER(top_n_rows_fini) struct top_n_rows list = {.max = max};
+    DEFER(json_unref) json_t                *expected = json_array();
     for (int row = 0; row < ROWS; row++) {
         const uint8_t order[] = {order_of(row)};
         char          json[16];
         (void)snprintf(json, sizeof json, "[%d]", row);
-        assert_ok(top_rows_add(&list, BYTES_OF(order), bytes_str(json)));
+        assert_ok(top_n_rows_add(&list, BYTES_OF(order), bytes_str(json)));
     }
     for (int order = 0; order < ORDERS; order++)
         for (int row = 0; row < ROWS; row++)
             if (order_of(row) == order && json_array_size(expected) < max)
                 assert_int_equal(json_array_append_new(expected, json_pack("[i]", row)), 0);
-    DEFER(json_unref) json_t *got = top_rows_json(&list);
+    DEFER(json_unref) json_t *got = top_n_rows_json(&list);
     assert_int_equal(json_integer_value(json_object_get(got, "total")), ROWS);
     assert_true(json_equal(json_object_get(got, "rows"), expected));
 }

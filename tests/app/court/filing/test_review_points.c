@@ -1,8 +1,8 @@
 /* What a clerk is told to look at, and with which reason it would be sent back. */
-#include "app/court/filing/review_points.h"
+#include "app/court/filing/filing_review_checklist.h"
 
 #include "app/court/filing_json_helpers.h"
-#include "api/court/review_heading.h"
+#include "api/court/filing_review_heading.h"
 #include "check.h"
 #include "never_says.h"
 #include "host/json_ref.h"
@@ -16,16 +16,16 @@ static json_t *judge_filing(const char *line, const char *status)
 {
     DEFER(json_unref) json_t *l = json_loads(line, 0, NULL), *s = json_loads(status, 0, NULL);
     DEFER(json_unref) json_t *p = json_loads(policy, 0, NULL);
-    DEFER(review_points_fini) struct review_points points = {0};
+    DEFER(review_checklist_fini) struct review_checklist points = {0};
     assert_true(l != NULL && s != NULL && p != NULL);
     DEFER(filing_content_fini) struct filing_content     filed = {0};
     DEFER(evidence_results_fini) struct evidence_results results = {0};
     assert_ok(filing_content_decode(l, &filed));
     assert_ok(evidence_results_decode(s, &results));
-    const struct review_input in = {
-        .line = &filed, .results = &results, .policy = p, .today = {2026, 12, 21}};
-    assert_ok(review_points_find(&in, &points));
-    return review_points_json(&points);
+    const struct filing_review_input in = {
+        .filing = &filed, .results = &results, .acceptance_rules = p, .today = {2026, 12, 21}};
+    assert_ok(review_checklist_build(&in, &points));
+    return review_checklist_json(&points);
 }
 
 static const json_t *point_at(const json_t *points, const char *at)
@@ -84,17 +84,17 @@ static void all_that_does_not_fit_is_named(void **state)
 static json_t *check_filing_text(const char *line, const json_t *evidence, json_t **heading)
 {
     DEFER(json_unref) json_t *l = json_loads(line, 0, NULL), *p = json_loads(policy, 0, NULL);
-    DEFER(review_points_fini) struct review_points checks = {0};
+    DEFER(review_checklist_fini) struct review_checklist checks = {0};
     assert_non_null(l);
     DEFER(filing_content_fini) struct filing_content filed = {0};
     assert_ok(filing_content_decode(l, &filed));
-    const struct review_input in = {.line = &filed,
-                                    .results = &(struct evidence_results){0},
-                                    .policy = p,
-                                    .today = {2026, 12, 21}};
-    assert_ok(review_checks_find(&in, &checks));
-    *heading = review_heading(&checks, evidence, NULL);
-    return review_checks_json(&checks);
+    const struct filing_review_input in = {.filing = &filed,
+                                           .results = &(struct evidence_results){0},
+                                           .acceptance_rules = p,
+                                           .today = {2026, 12, 21}};
+    assert_ok(automatic_check_results_build(&in, &checks));
+    *heading = review_heading_json(&checks, evidence, NULL);
+    return automatic_check_results_json(&checks);
 }
 
 static bool says_anywhere(const json_t *checks, const char *words)

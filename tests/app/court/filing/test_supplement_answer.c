@@ -1,5 +1,5 @@
 /* A supplement against its request: what came, and all that only looks so. */
-#include "app/court/filing/supplement_answer.h"
+#include "app/court/filing/check_supplement_against_request.h"
 
 #include "app/court/filing_json_helpers.h"
 #include "host/json_ref.h"
@@ -36,7 +36,7 @@ static void assert_answer(const char *code, const char *line, const char *result
     const struct supplement_comparison_input in = {&filed,  &supplement, known,
                                                    reasons, &results,    rules};
     char                                     said[256];
-    assert_ok(supplement_compare(&in, &out));
+    assert_ok(supplement_compare_with_request(&in, &out));
     const json_t *item = json_array_get(json_object_get(out, "items"), 0);
     (void)snprintf(said, sizeof said, "%s %s", json_member_str(item, "says"),
                    json_member_str(item, "note"));
@@ -105,10 +105,10 @@ static void a_reply_stands_beside_its_reason_and_supplies_nothing(void **state)
     DEFER(filing_content_fini) struct filing_content filed = {0}, supplement = {0};
     assert_ok(filing_content_decode(before, &filed));
     assert_ok(filing_content_decode(answer, &supplement));
-    assert_ok(supplement_compare(&(struct supplement_comparison_input){&filed, &supplement,
-                                                                       .reasons = reasons,
-                                                                       .policy = rules},
-                                 &out));
+    assert_ok(supplement_compare_with_request(
+        &(struct supplement_comparison_input){&filed, &supplement, .reason_codes = reasons,
+                                              .acceptance_rules = rules},
+        &out));
     const json_t *items = json_object_get(out, "items");
     assert_string_equal(json_member_str(json_array_get(items, 0), "reply"), "");
     assert_string_equal(json_member_str(json_array_get(items, 1), "reply"), "地址无误。");

@@ -5,7 +5,7 @@
 #include <sqlite3.h>
 
 #include "app/litigation/lists/deadline_metrics.h"
-#include "app/litigation/lists/background_screening.h"
+#include "app/litigation/lists/loan_screening_job.h"
 #include "app/litigation/life_fixture.h"
 #include "app/log_fixture.h"
 #include "app/record/loan_text_encryption.h"
@@ -48,10 +48,11 @@ static void desk_fini(struct desk *d)
 
 static void look_at_all(const struct desk *d)
 {
-    const struct litigation l = {.bank = &d->b->f.bank, .db = d->b->f.db, .settings = d->settings};
-    struct screening_round  r;
-    do assert_ok(loans_screen_next_batch(&l, settings_hashes_of(d->settings), &r));
-    while (r.has_more || r.left > 0);
+    const struct litigation_context l = {
+        .bank = &d->b->f.bank, .db = d->b->f.db, .settings = d->settings};
+    struct loan_screening_run_result r;
+    do assert_ok(screen_next_batch_of_loans(&l, screening_settings_hashes_of(d->settings), &r));
+    while (r.has_more || r.loans_due_n > 0);
 }
 
 static void run_sql(const struct desk *d, const char *sql)
@@ -62,14 +63,15 @@ static void run_sql(const struct desk *d, const char *sql)
     assert_int_equal(sqlite3_close(c), SQLITE_OK);
 }
 
-static enum gz_err tell_loan(void *said, const struct listed_deadlines *loan)
+static enum gz_err tell_loan(void *said, const struct loan_deadlines_view *loan)
 {
-    POOL_EACH(row, loan->rows)
-        TRY(buf_addf(said, "%s %s %s %s;", loan->history->contract_no, row->words->code,
-                     day_text(row->last).text,
+    POOL_EACH(row, loan->todo_rows)
+        TRY(buf_addf(said, "%s %s %s %s;", loan->history->contract_no, row->wording->api_name,
+                     iso_date_text_of(row->last).text,
                      row->level == DEADLINE_QUIET ? "" : deadline_warning_level_name(row->level)));
-    POOL_EACH(row, loan->ahead)
-        TRY(buf_addf(said, "ahead %s %s;", row->words->code, day_text(row->last).text));
+    POOL_EACH(row, loan->calendar_rows)
+        TRY(buf_addf(said, "ahead %s %s;", row->wording->api_name,
+                     iso_date_text_of(row->last).text));
     return GZ_OK;
 }
 
@@ -225,7 +227,7 @@ static void a_suit_s_days_are_kept_before_they_are_listed(void **state)
         loan_text_encrypt(&d.b->f.bank, db, id, CACHED_HISTORY_ABOUT, bytes_str(history), &sealed));
     assert_ok(db_begin(db));
     assert_ok(cached_history_put(
-        db, &(struct cached_history){.loan_id = id, .sealed = buf_bytes(&sealed)}));
+        db, &(struct cached_loan_history){.loan_id = id, .encrypted_history = buf_bytes(&sealed)}));
     assert_ok(db_commit(db));
     assert_board(&d, NULL, "2024-11-02", "ahead accept 2024-11-08;ahead hearing 2025-01-06;");
     assert_board(&d, "二支行", "2024-11-02", "");

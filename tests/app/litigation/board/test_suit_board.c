@@ -6,15 +6,15 @@
 #include <time.h>
 
 #include "app/bank_fixture.h"
-#include "app/litigation/lists/borrower_name.h"
-#include "app/litigation/lists/review_queue.h"
-#include "app/litigation/lists/suit_overview.h"
+#include "app/litigation/lists/defaulted_borrower_name.h"
+#include "app/litigation/lists/draft_review_queue.h"
+#include "app/litigation/lists/loan_and_suit_overviews.h"
 #include "app/record/matter_keys.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "store/litigation/filing_todo.h"
-#include "store/litigation/suit.h"
-#include "store/people/account.h"
+#include "store/litigation/suit_table.h"
+#include "store/people/user_account.h"
 #include "store/people/loan_branch.h"
 
 enum { MANY = 10000 };
@@ -64,7 +64,7 @@ static void put_loan(struct board_fixture *x, int64_t matter_id, int n, const ch
     DEFER(json_unref) json_t                              *detail = json_pack("{s:[]}", "findings");
     DEFER(cached_list_entry_fini) struct cached_list_entry o = {.matter_id = matter_id};
     assert_ok(overview_encrypt(&x->f.bank, x->f.db, row, detail, &o));
-    assert_ok(list_entry_cache_put(x->f.db, &o));
+    assert_ok(list_cache_put(x->f.db, &o));
     struct loan_branch b;
     (void)snprintf(b.lender, sizeof b.lender, "%s", lender);
     (void)snprintf(b.sub_branch, sizeof b.sub_branch, "%s", sub_branch);
@@ -120,9 +120,9 @@ static void staff_see_what_their_branch_has_lent(void **state)
     assert_ok(suit_list_cache_unsued_loans(x.board, &own, &unsued));
     const struct unsued_loan *two = (const void *)unsued.p;
     assert_int_equal(unsued.n, 2 * sizeof *two);
-    assert_true(two[0].id == ids[0] && two[1].id == ids[2] && two[1].is_ready);
+    assert_true(two[0].id == ids[0] && two[1].id == ids[2] && two[1].is_ready_to_sue);
     assert_int_equal(money_fen(two[1].total), 123456789);
-    assert_int_equal(two[1].first_end.month, 2);
+    assert_int_equal(two[1].first_expiry_on.month, 2);
 
     const struct permission_request other = {.act = ACT_SUIT_LIST, .unit = "澜屿支行"};
     json_t                         *none = NULL;
@@ -154,7 +154,7 @@ static void what_is_made_anew_takes_the_old_one_s_place(void **state)
     assert_string_equal(json_member_str(task, "borrower"), "借款人7");
     struct cached_list_entry paid = {.matter_id = id};
     assert_ok(db_begin(x.f.db));
-    assert_ok(list_entry_cache_put(x.f.db, &paid));
+    assert_ok(list_cache_put(x.f.db, &paid));
     assert_ok(db_commit(x.f.db));
     assert_loans(&x, "白鹭支行", "");
     board_tear_down(&x);
@@ -172,21 +172,21 @@ static struct suit add_suit(struct board_fixture *x, int n, const char *sub_bran
     put_loan(x, s.matter_id, n, "ready", "2027-03-01", sub_branch);
     assert_ok(account_add(x->f.db, &a));
     s.drafted_by = a.id;
-    assert_ok(buf_add_str(&s.sealed, "sealed"));
+    assert_ok(buf_add_str(&s.encrypted_draft, "sealed"));
     assert_ok(suit_add(x->f.db, &s));
     DEFER(json_unref) json_t *row = json_pack("{s:s}", "total", "5.00");
     DEFER(cached_list_entry_fini)
-    struct cached_list_entry o = {.matter_id = s.matter_id, .suit_id = s.id, .basis = 1};
+    struct cached_list_entry o = {.matter_id = s.matter_id, .suit_id = s.id, .source_version = 1};
     assert_ok(overview_encrypt(&x->f.bank, x->f.db, row, NULL, &o));
-    assert_ok(list_entry_cache_put(x->f.db, &o));
+    assert_ok(list_cache_put(x->f.db, &o));
     return s;
 }
 
-static void set_state(struct board_fixture *x, struct suit *s, enum suit_state state)
+static void set_state(struct board_fixture *x, struct suit *s, enum suit_draft_state state)
 {
     s->state = state;
     assert_ok(db_begin(x->f.db));
-    assert_ok(suit_set(x->f.db, s));
+    assert_ok(suit_update(x->f.db, s));
     assert_ok(db_commit(x->f.db));
 }
 
@@ -200,8 +200,10 @@ static enum gz_err note_change(void *ctx, const struct cached_suit *s)
 {
     struct follower *f = ctx;
     const size_t     n = strlen(f->told);
-    const char      *how = s->row == NULL ? "-" : strstr(s->row, "\"has_task\":true") ? "!" : "+";
-    if (s->stamp > f->look.since)
+    const char      *how = s->filings_row_json == NULL                        ? "-"
+                           : strstr(s->filings_row_json, "\"has_task\":true") ? "!"
+                                                                              : "+";
+    if (s->last_change_count > f->look.last_seen_change)
         (void)snprintf(f->told + n, sizeof f->told - n, "%s%s", s->reference, how);
     return GZ_OK;
 }
@@ -209,7 +211,7 @@ static enum gz_err note_change(void *ctx, const struct cached_suit *s)
 static const char *follow_board(struct board_fixture *x, struct follower *f)
 {
     const struct permission_request who = {.act = ACT_SUIT_LIST, .unit = "青棠支行"};
-    *f = (struct follower){.look = {.since = f->look.stamp}};
+    *f = (struct follower){.look = {.last_seen_change = f->look.current_change}};
     assert_ok(suit_list_cache_each(x->board, &who, &f->look, note_change, f));
     return f->told;
 }
@@ -254,7 +256,7 @@ static void who_follows_is_told_what_has_changed_and_no_more(void **state)
         if (i == 2) assert_ok(filing_todo_mark_done(x.f.db, filing.id, FILING_TASK_STUCK));
         assert_ok(db_commit(x.f.db));
         assert_string_equal(follow_board(&x, &f), told[i]);
-        assert_true(f.look.since != 0);
+        assert_true(f.look.last_seen_change != 0);
     }
     board_tear_down(&x);
 }
@@ -280,7 +282,7 @@ static void who_cannot_be_told_gets_all(void **state)
     put_loan(&x, two.matter_id, 2, "ready", "2027-03-01", "澜屿支行");
     assert_ok(db_commit(x.f.db));
     assert_string_equal(follow_board(&x, &f), "S1+");
-    assert_true(f.look.since == 0);
+    assert_true(f.look.last_seen_change == 0);
     board_tear_down(&x);
 }
 
@@ -328,9 +330,9 @@ static void put_draft(struct board_fixture *x, const struct suit *s, int n, unsi
                             "LS2023032509000134", "court", "云汀市青棠区人民法院", "review",
                             "version", (json_int_t)s->version, "marks", marks);
     DEFER(cached_list_entry_fini)
-    struct cached_list_entry o = {.matter_id = s->matter_id, .suit_id = s->id, .basis = 1};
+    struct cached_list_entry o = {.matter_id = s->matter_id, .suit_id = s->id, .source_version = 1};
     assert_ok(overview_encrypt(&x->f.bank, x->f.db, row, NULL, &o));
-    assert_ok(list_entry_cache_put(x->f.db, &o));
+    assert_ok(list_cache_put(x->f.db, &o));
 }
 
 static void add_drafts(struct board_fixture *x, int from, int to)
@@ -343,7 +345,7 @@ static void add_drafts(struct board_fixture *x, int from, int to)
     assert_ok(db_commit(x->f.db));
 }
 
-static json_t *queue_up_to(const struct reviewer *r, size_t group_max)
+static json_t *queue_up_to(const struct review_queue_viewer *r, size_t group_max)
 {
     DEFER(buf_fini) struct buf out = {0};
     assert_ok(review_queue_list(r, (struct date){2026, 12, 22}, group_max, &out));
@@ -352,7 +354,7 @@ static json_t *queue_up_to(const struct reviewer *r, size_t group_max)
     return queue;
 }
 
-static json_t *queue_of(const struct reviewer *r)
+static json_t *queue_of(const struct review_queue_viewer *r)
 {
     return queue_up_to(r, REVIEW_LISTED_MAX);
 }
@@ -367,16 +369,16 @@ static const char *reference_at(const json_t *queue, const char *group, size_t i
     return json_member_str(json_array_get(rows_of(queue, group), i), "reference");
 }
 
-static enum gz_err may_approve(const struct reviewer *r, const char *reference, uint64_t version,
-                               enum draft_approval_method way)
+static enum gz_err may_approve(const struct review_queue_viewer *r, const char *reference,
+                               uint64_t version, enum draft_approval_method way)
 {
     DEFER(buf_fini) struct buf why = {0};
     return review_queue_check_approval(r, bytes_str(reference), version, way, &why);
 }
 
 /* by: who has opened it before; NULL: nobody. */
-static void end_draft(struct board_fixture *x, const struct reviewer *by, const char *reference,
-                      enum suit_state state)
+static void end_draft(struct board_fixture *x, const struct review_queue_viewer *by,
+                      const char *reference, enum suit_draft_state state)
 {
     DEFER(suit_fini) struct suit s = {0};
     DEFER(buf_fini) struct buf   why = {0};
@@ -387,8 +389,8 @@ static void end_draft(struct board_fixture *x, const struct reviewer *by, const 
 
 static void the_usual_ones_wait_for_those_that_were_drawn(void **state)
 {
-    struct board_fixture x;
-    struct reviewer      r = {.who = &feng, .permit = &of_house};
+    struct board_fixture       x;
+    struct review_queue_viewer r = {.who = &feng, .permit = &of_house};
     (void)state;
     board_set_up(&x);
     assert_ok(review_queue_new(x.board, &r.queue));
@@ -419,8 +421,8 @@ static void the_usual_ones_wait_for_those_that_were_drawn(void **state)
 
 static void a_drawn_one_that_leaves_unseen_is_replaced(void **state)
 {
-    struct board_fixture x;
-    struct reviewer      r = {.who = &feng, .permit = &of_house};
+    struct board_fixture       x;
+    struct review_queue_viewer r = {.who = &feng, .permit = &of_house};
     (void)state;
     board_set_up(&x);
     assert_ok(review_queue_new(x.board, &r.queue));
@@ -439,7 +441,7 @@ static void a_drawn_one_that_leaves_unseen_is_replaced(void **state)
 static void open_papers_count_for_one_person_and_one_version(void **state)
 {
     struct board_fixture         x;
-    struct reviewer              r = {.who = &feng, .permit = &of_house};
+    struct review_queue_viewer   r = {.who = &feng, .permit = &of_house};
     DEFER(suit_fini) struct suit s = {0};
     DEFER(buf_fini) struct buf   why = {0};
     (void)state;
@@ -452,11 +454,12 @@ static void open_papers_count_for_one_person_and_one_version(void **state)
     assert_ok(may_approve(&r, "S2", 1, REVIEW_SINGLY));
     assert_err(may_approve(&r, "S1", 1, REVIEW_SINGLY), GZ_CONFLICT);
 
-    struct account        colleague = {.id = feng.id + 1, .role = ROLE_REVIEWER};
-    const struct reviewer other = {r.queue, &colleague, &of_house};
+    struct account                   colleague = {.id = feng.id + 1, .role = ROLE_REVIEWER};
+    const struct review_queue_viewer other = {r.queue, &colleague, &of_house};
     assert_err(may_approve(&other, "S2", 1, REVIEW_SINGLY), GZ_CONFLICT);
     const struct permission_request far = {.act = ACT_SUIT_LIST, .unit = "澜屿支行"};
-    assert_err(review_queue_mark_opened(&(struct reviewer){r.queue, &colleague, &far}, &s, &why),
+    assert_err(review_queue_mark_opened(&(struct review_queue_viewer){r.queue, &colleague, &far},
+                                        &s, &why),
                GZ_CONFLICT);
     colleague.id = s.drafted_by;
     assert_err(review_queue_mark_opened(&other, &s, &why), GZ_CONFLICT);
@@ -472,9 +475,9 @@ static void open_papers_count_for_one_person_and_one_version(void **state)
 
 static void five_thousand_drafts_are_drawn_by_chance_and_at_once(void **state)
 {
-    struct board_fixture x;
-    struct account       who = feng;
-    struct reviewer      r = {.who = &who, .permit = &of_house};
+    struct board_fixture       x;
+    struct account             who = feng;
+    struct review_queue_viewer r = {.who = &who, .permit = &of_house};
     (void)state;
     board_set_up(&x);
     assert_ok(review_queue_new(x.board, &r.queue));

@@ -1,5 +1,5 @@
 /* The stage of a suit at the bank, as its docket goes on and staff enter the judgment. */
-#include "app/litigation/lists/suit_stage.h"
+#include "app/litigation/lists/determine_suit_stage.h"
 
 #include "app/litigation/judged_fixture.h"
 
@@ -10,7 +10,7 @@ static void assert_stage(struct judged_desk *d, const char *status, const char *
     read_debt(d);
     DEFER(loaded_suit_fini)
     struct loaded_suit loaded =
-        loaded_suit_of(litigation_of(d).bank, litigation_of(d).db, &d->sued.suit);
+        loaded_suit_init(litigation_of(d).bank, litigation_of(d).db, &d->sued.suit);
     assert_ok(suit_stage_read(&loaded, "S", d->history, day_of_text(d->today), &standing));
     assert_string_equal(suit_stage_wording(standing.stage).label, label);
 }
@@ -30,7 +30,7 @@ static void a_won_suit_is_not_settled_until_it_is_paid(void **state)
     assert_stage(&d, DOCKET(JUDGED "," ENTRY("appeal", "05-09", ",'party':2")), "二审中");
     d.today = "2025-06-13";
     assert_stage(&d, DOCKET(IN_FORCE), "结果待登记");
-    take_step(&d, enter_judgment_in_full, "{}");
+    take_step(&d, enter_judgment_granting_full_claim, "{}");
     assert_stage(&d, DOCKET(IN_FORCE), "履行期内");
     d.today = "2025-06-14";
     assert_stage(&d, DOCKET(IN_FORCE), "待申请执行");
@@ -39,7 +39,7 @@ static void a_won_suit_is_not_settled_until_it_is_paid(void **state)
     assert_stage(&d, DOCKET(ENDED("none")), "终本");
     assert_stage(&d, DOCKET(ENDED("withdrawn")), "待申请执行");
     assert_stage(&d, DOCKET(ENDED("paid")), "执行中");
-    take_step(&d, enter_received_transfer,
+    take_step(&d, enter_received_enforcement_money,
               "{'on':'2025-09-02','amount':'120000','way':'法院执行款'}");
     assert_stage(&d, DOCKET(ENDED("paid")), "已结清");
     assert_stage(
@@ -48,31 +48,36 @@ static void a_won_suit_is_not_settled_until_it_is_paid(void **state)
         "已退回或驳回");
 }
 
-static void assert_bank_stage(struct case_bank_facts bank, enum suit_stage stage)
+static void assert_bank_stage(struct case_status_known_to_bank bank, enum suit_stage stage)
 {
     struct case_status standing;
-    assert_ok(case_status_on(&(struct case_status_input){.bank = &bank}, (struct date){2026, 4, 1},
-                             &standing));
+    assert_ok(case_status_compute_for_day(&(struct case_status_input){.bank_view = &bank},
+                                          (struct date){2026, 4, 1}, &standing));
     assert_int_equal(standing.stage, stage);
 }
 
 static void the_draft_and_the_debt_decide_what_no_court_knows(void **state)
 {
-    const struct case_steps settled = {
+    const struct case_milestones settled = {
         .is_received = true, .is_decided = true, .is_settlement = true, .is_in_force = true};
     (void)state;
-    assert_bank_stage((struct case_bank_facts){.draft = SUIT_RETURNED}, STAGE_DRAFTING);
-    assert_bank_stage((struct case_bank_facts){.draft = SUIT_DRAFTED}, STAGE_REVIEW);
-    assert_bank_stage((struct case_bank_facts){.draft = SUIT_APPROVED}, STAGE_READY);
-    assert_bank_stage((struct case_bank_facts){.draft = SUIT_DROPPED}, STAGE_DROPPED);
-    struct case_bank_facts bank = {SUIT_APPROVED, settled, CASE_DEBT_OPEN, .pay_by = {2026, 4, 1}};
+    assert_bank_stage((struct case_status_known_to_bank){.draft_state = SUIT_RETURNED},
+                      STAGE_DRAFTING);
+    assert_bank_stage((struct case_status_known_to_bank){.draft_state = SUIT_DRAFTED},
+                      STAGE_REVIEW);
+    assert_bank_stage((struct case_status_known_to_bank){.draft_state = SUIT_APPROVED},
+                      STAGE_READY);
+    assert_bank_stage((struct case_status_known_to_bank){.draft_state = SUIT_DROPPED},
+                      STAGE_DROPPED);
+    struct case_status_known_to_bank bank = {SUIT_APPROVED, settled, CASE_DEBT_OPEN,
+                                             .pay_by = {2026, 4, 1}};
     assert_bank_stage(bank, STAGE_SETTLEMENT);
     bank.pay_by = (struct date){2026, 3, 31};
     assert_bank_stage(bank, STAGE_ENFORCEABLE);
     bank.debt = CASE_DEBT_DENIED;
     assert_bank_stage(bank, STAGE_LOST);
     bank.debt = CASE_DEBT_PAID;
-    bank.steps.enforcement = ENFORCEMENT_RUNNING;
+    bank.milestones.enforcement = ENFORCEMENT_RUNNING;
     assert_bank_stage(bank, STAGE_PAID);
 }
 

@@ -1,5 +1,5 @@
 /* Which values of a paper fail their own check. */
-#include "app/litigation/collected/scan_faults.h"
+#include "app/litigation/collected/validate_ocr_values.h"
 #include "check.h"
 #include "host/json_ref.h"
 #include "quoted_json.h"
@@ -16,7 +16,7 @@ static void expect_faults(const char *fields_text, const char *names_text)
     json_object_foreach(fields, name, value)
         json_array_append_new(json_object_get(read, "fields"),
                               json_pack("{s:s, s:O}", "name", name, "text", value));
-    assert_int_equal(scan_find_faults(read, (struct date){2026, 12, 22}, &faults), GZ_OK);
+    assert_int_equal(scan_validate_ocr_result(read, (struct date){2026, 12, 22}, &faults), GZ_OK);
     json_array_foreach(faults, i, value) json_array_append(names, json_object_get(value, "name"));
     if (!json_equal(names, wanted)) fail_msg("%s: %s", fields_text, json_dumps(names, 0));
 }

@@ -1,10 +1,10 @@
 /* Whose a scanned paper is, and which picture shows who is sued. The loan: firm 甲厂 (code A) of
  * person 甲 (1), whose name was misspelt as 申 at first; guarantors 乙 (2) and firm 乙厂 (B). */
-#include "app/litigation/collected/scan_subject.h"
+#include "app/litigation/collected/match_scan_to_party.h"
 
 #include <string.h>
 
-#include "app/loan/resolve_ocr_doubts.h"
+#include "app/loan/confirm_ocr_from_records.h"
 #include "check.h"
 #include "host/json_ref.h"
 #include "quoted_json.h"
@@ -41,13 +41,13 @@ static void assert_subject(size_t n, const char *paper, const char *said)
 {
     const struct loan_facts   f = {.rows = {.records_n = n, .records = parties}};
     DEFER(json_unref) json_t *read = json_quoted(paper);
-    const struct scan_subject s = scan_subject_of(&f, read);
+    const struct scan_subject s = scan_match_to_party(&f, read);
     char                      found[200];
     (void)snprintf(found, sizeof found, "%.*s %.*s %.*s %s%s", (int)s.name.n,
                    s.name.n == 0 ? "" : (const char *)s.name.p, (int)s.id_number.n,
                    s.id_number.n == 0 ? "" : (const char *)s.id_number.p, (int)s.credit_code.n,
-                   s.credit_code.n == 0 ? "" : (const char *)s.credit_code.p, s.result,
-                   s.doubt == NULL ? "" : "?");
+                   s.credit_code.n == 0 ? "" : (const char *)s.credit_code.p, s.match_result,
+                   s.confirmation_reason == NULL ? "" : "?");
     assert_string_equal(found, said);
 }
 
@@ -114,11 +114,11 @@ static void brackets_and_dots_make_no_difference(void **state)
     json_t                   *paper = json_quoted(PAPER(
                           "contract", SAYS("合同编号", "甲银(2026)借字1号") "," SAYS("借款人", "阿依•甲(个体)")));
     DEFER(json_unref) json_t *card = json_quoted(CARD("1", "阿依•甲(个体)"));
-    assert_string_equal(scan_subject_of(&f, paper).result, "通过");
-    assert_string_equal(scan_subject_of(&f, card).result, "通过");
+    assert_string_equal(scan_match_to_party(&f, paper).match_result, "通过");
+    assert_string_equal(scan_match_to_party(&f, card).match_result, "通过");
     DEFER(json_unref)
     json_t *other = json_quoted(PAPER("contract", SAYS("合同编号", "甲银(2026)借字2号")));
-    assert_string_equal(scan_subject_of(&f, other).result, "不通过");
+    assert_string_equal(scan_match_to_party(&f, other).match_result, "不通过");
 }
 
 static void a_record_that_was_replaced_is_nobody(void **state)
@@ -130,7 +130,7 @@ static void a_record_that_was_replaced_is_nobody(void **state)
     DEFER(json_unref)
     json_t *old =
         json_quoted("{'fields':[{'name':'姓名','text':'申','check':'?','settled_by_name':true}]}");
-    scan_resolve_ocr_doubts(&f, old);
+    scan_confirm_unclear_ocr_fields(&f, old);
     assert_false(recognition_field_is_confident(json_array_get(json_object_get(old, "fields"), 0)));
 }
 

@@ -1,5 +1,5 @@
 /* The rows of a history, in words. JSON is written with ' for ". */
-#include "app/litigation/deadline/deadline_rows.h"
+#include "app/litigation/deadline/calculate_deadline_rows.h"
 
 #include "app/litigation/history_fixture.h"
 #include "app/litigation/life_fixture.h"
@@ -19,7 +19,7 @@ static void assert_said(const struct loan_event *more, enum deadline_code code,
     DEFER(loan_history_free) struct loan_history  *history = history_of_quoted(life_text);
     DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
     DEFER(buf_fini) struct buf                     says = {0};
-    assert_ok(deadline_rows_of(history, day_of_text("2026-12-22"), more, &rows));
+    assert_ok(deadline_rows_calculate(history, day_of_text("2026-12-22"), more, &rows));
     const struct deadline *row = deadline_rows_find(&rows, code, NULL);
     if (row != NULL) assert_ok(deadline_describe(row, &says));
     assert_ok(buf_add_byte(&says, 0));
@@ -55,9 +55,10 @@ static void a_long_life_with_long_names_is_counted(void **state)
     (void)state;
     (void)snprintf(name, sizeof name, "%0100d", 7);
     for (int i = 0; i < 11000; i++)
-        event_list_add(&history->events,
-                       (struct loan_event){EVENT_PAID, {2024, 1, 1}, .party = bytes_str(name)});
-    assert_ok(deadline_rows_of(history, day_of_text("2026-12-22"), NULL, &rows));
+        loan_event_list_add(
+            &history->events,
+            (struct loan_event){EVENT_PAID, {2024, 1, 1}, .party = bytes_str(name)});
+    assert_ok(deadline_rows_calculate(history, day_of_text("2026-12-22"), NULL, &rows));
     assert_int_equal(rows.n, 5);
 }
 

@@ -1,7 +1,7 @@
 /* What people enter moves the last days; what cannot have happened is refused. */
-#include "app/litigation/lists/enforcement_row.h"
+#include "app/litigation/lists/enforcement_list_row.h"
 #include "app/litigation/entering_fixture.h"
-#include "app/litigation/history/history_json.h"
+#include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/history/suit_progress.h"
 #include "host/json_path.h"
 #include "store/evidence/audit.h"
@@ -52,7 +52,7 @@ static void a_suit_on_paper_runs_to_its_enforcement(void **state)
     assert_row(&d, "enforce", "last", "2028-04-07");
     assert_row(&d, "limitation", "last", "");
     assert_refused(&d,
-                   say_as(&d, &d.officer, enter_event,
+                   say_as(&d, &d.officer, enter_manual_loan_event,
                           "{'event':'enforcement_ended','on':'2026-04-07','how':'paid',"
                           "'suit':'（2026）鲁9902民初1号','reason':'听说'}"),
                    "请上传扫描件");
@@ -65,7 +65,7 @@ static void assert_listed(const struct desk *d, const char *member, const char *
     DEFER(json_unref) json_t *cached = loan_history_encode(days.history), *rows = NULL;
     DEFER(loan_history_free) struct loan_history *h = NULL;
     assert_ok(loan_history_decode(cached, &h));
-    assert_ok(enforcement_row_store(h, &h->suits.all[0], &days.rows, days.today, &rows));
+    assert_ok(enforcement_row_add_to_json(h, &h->suits.all[0], &days.rows, days.today, &rows));
     DEFER(json_unref)
     json_t *row = json_parse(json_member_bytes(rows, d->suit)), *wanted = json_of_quoted(quoted);
     const json_t *found = json_path_get(row, member);
@@ -77,7 +77,7 @@ static enum gz_err say_in_suit(struct desk *d, const char *members)
 {
     char said[512];
     (void)snprintf(said, sizeof said, "{'suit':'%s','reason':'法官来电',%s}", d->suit, members);
-    return say_as(d, &d->officer, enter_event, said);
+    return say_as(d, &d->officer, enter_manual_loan_event, said);
 }
 
 #define BAN "'on':'2026-05-10','measure':'限制消费'"
@@ -103,7 +103,7 @@ static void an_enforcement_is_listed_with_its_measures_and_next_deadline(void **
     assert_refused(&d, say_in_suit(&d, "'event':'measure_lifted','party':'周建'," BAN), "未登记过");
     assert_ok(say_in_suit(&d, "'event':'measure_lifted','party':'林晓岚'," BAN));
     assert_listed(&d, "measures/0/has_ended", "[true]");
-    assert_ok(say_as(&d, &d.officer, revoke_event, "{'reason':'误录'}"));
+    assert_ok(say_as(&d, &d.officer, revoke_manual_loan_event, "{'reason':'误录'}"));
     assert_listed(&d, "measures/0/has_ended", "[false]");
 
     desk_enter(&d, "preserved", "2026-05-12", ",'thing':'存款','kind':'存款','until':'2026-09-18'");
@@ -125,8 +125,8 @@ static void an_enforcement_is_listed_with_its_measures_and_next_deadline(void **
     desk_enter(&d, "preserved", "2026-09-20", ",'thing':'工资','kind':'存款'");
     DEFER(loan_deadlines_fini) struct loan_deadlines days = desk_read(&d);
     DEFER(json_unref) json_t                        *rows = NULL;
-    assert_ok(enforcement_row_store(days.history, days.history->suits.all,
-                                    &(struct deadline_rows){0}, days.today, &rows));
+    assert_ok(enforcement_row_add_to_json(days.history, days.history->suits.all,
+                                          &(struct deadline_rows){0}, days.today, &rows));
     DEFER(json_unref) json_t *row = json_parse(json_member_bytes(rows, d.suit));
     assert_string_equal(json_string_value(json_path_get(row, "measures/0/until")), "2027-09-20");
     assert_true(json_is_true(json_path_get(row, "measures/0/has_ended")));
@@ -143,7 +143,7 @@ static void who_is_not_sued_is_not_held(void **state)
 static bool is_sued_besides(const struct desk *d, const char *suit)
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines days = desk_read(d);
-    return loan_has_other_counter_suit(days.history, suit);
+    return loan_has_other_counter_filed_suit(days.history, suit);
 }
 
 static void a_suit_on_paper_stands_against_another_until_it_ends(void **state)
@@ -185,14 +185,15 @@ static void what_cannot_have_happened_is_refused(void **state)
     for (size_t i = 0; i < COUNT_OF(cases); i++)
         assert_refused(&d, desk_try(&d, cases[i][0], cases[i][1], cases[i][2]), cases[i][3]);
     assert_refused(&d,
-                   say_as(&d, &d.officer, enter_event,
+                   say_as(&d, &d.officer, enter_manual_loan_event,
                           "{'event':'promised','on':'2026-03-01','reason':'来电'}"),
                    "请上传扫描件");
-    assert_refused(&d,
-                   say_as(&d, &d.officer, enter_event, "{'event':'obstacle','on':'2026-03-01'}"),
-                   "信息来源");
+    assert_refused(
+        &d,
+        say_as(&d, &d.officer, enter_manual_loan_event, "{'event':'obstacle','on':'2026-03-01'}"),
+        "信息来源");
     DEFER(loan_deadlines_fini) struct loan_deadlines days = desk_read(&d);
-    assert_int_equal(days.entries.n, 2);
+    assert_int_equal(days.manual_entries.n, 2);
 }
 
 static void blanks_and_unseen_characters_are_no_reason(void **state)
@@ -205,10 +206,10 @@ static void blanks_and_unseen_characters_are_no_reason(void **state)
         (void)snprintf(said, sizeof said,
                        "{'event':'promised','on':'2026-02-02','replaces':true,'reason':'%s'}",
                        blanks[i]);
-        assert_refused(&d, say_as(&d, &d.officer, enter_event, said), "“理由”");
+        assert_refused(&d, say_as(&d, &d.officer, enter_manual_loan_event, said), "“理由”");
         (void)snprintf(said, sizeof said, "{'event':'obstacle','on':'2026-03-01','reason':'%s'}",
                        blanks[i]);
-        assert_refused(&d, say_as(&d, &d.officer, enter_event, said), "信息来源");
+        assert_refused(&d, say_as(&d, &d.officer, enter_manual_loan_event, said), "信息来源");
     }
 }
 
@@ -220,23 +221,24 @@ static void a_wrong_entry_is_corrected_or_taken_back(void **state)
     assert_row(&d, "limitation", "last", "2029-03-02");
     (void)snprintf(first, sizeof first, "{'record':'%s','reason':'错了'}", d.record);
     assert_refused(&d,
-                   say_as(&d, &d.officer, enter_event,
+                   say_as(&d, &d.officer, enter_manual_loan_event,
                           "{'event':'promised','on':'2026-02-02','replaces':true}"),
                    "“理由”");
     assert_refused(&d,
-                   say_as(&d, &d.officer, enter_event,
+                   say_as(&d, &d.officer, enter_manual_loan_event,
                           "{'event':'applied','on':'2026-02-02','replaces':true}"),
                    "改变事项");
-    assert_ok(say_as(&d, &d.reviewer, enter_event,
+    assert_ok(say_as(&d, &d.reviewer, enter_manual_loan_event,
                      "{'event':'promised','on':'2026-02-02','replaces':true,'reason':'看错'}"));
     assert_row(&d, "limitation", "last", "2029-02-02");
-    assert_refused(&d, say_as(&d, &d.officer, revoke_event, first), "已更正");
-    assert_refused(&d, say_as(&d, &d.officer, revoke_event, "{'reason':' '}"), "“理由”");
-    assert_ok(say_as(&d, &d.officer, revoke_event, "{'reason':'是另一笔贷款的'}"));
+    assert_refused(&d, say_as(&d, &d.officer, revoke_manual_loan_event, first), "已更正");
+    assert_refused(&d, say_as(&d, &d.officer, revoke_manual_loan_event, "{'reason':' '}"),
+                   "“理由”");
+    assert_ok(say_as(&d, &d.officer, revoke_manual_loan_event, "{'reason':'是另一笔贷款的'}"));
     assert_row(&d, "limitation", "last", "2027-06-03");
     DEFER(loan_deadlines_fini) struct loan_deadlines days = desk_read(&d);
-    assert_int_equal(days.entries.all[0].state, ENTERED_REPLACED);
-    assert_int_equal(days.entries.all[1].state, ENTERED_TAKEN_BACK);
+    assert_int_equal(days.manual_entries.all[0].state, ENTERED_REPLACED);
+    assert_int_equal(days.manual_entries.all[1].state, ENTERED_REVOKED);
 }
 
 static void a_filing_stays_before_what_followed_it(void **state)
@@ -246,12 +248,13 @@ static void a_filing_stays_before_what_followed_it(void **state)
     const struct desk filed = d;
     desk_enter(&d, "accepted", "2026-01-06", "");
     d = filed;
-    assert_refused(&d, say_as(&d, &d.officer, revoke_event, "{'reason':'错了'}"), "先撤销后续事项");
+    assert_refused(&d, say_as(&d, &d.officer, revoke_manual_loan_event, "{'reason':'错了'}"),
+                   "先撤销后续事项");
     assert_refused(&d,
-                   say_as(&d, &d.officer, enter_event,
+                   say_as(&d, &d.officer, enter_manual_loan_event,
                           "{'event':'filed','on':'2026-01-07','replaces':true,'reason':'看错'}"),
                    "晚于");
-    assert_ok(say_as(&d, &d.officer, enter_event,
+    assert_ok(say_as(&d, &d.officer, enter_manual_loan_event,
                      "{'event':'filed','on':'2026-01-06','replaces':true,'reason':'看错'}"));
     assert_string_equal(d.suit, filed.suit);
     assert_row(&d, "accept", "last", "");
@@ -268,25 +271,28 @@ static enum gz_err add_audited(void *said, int64_t id, const struct audit *a)
 static void a_waiver_counts_once_another_has_confirmed_it(void **state)
 {
     struct desk d = desk_open(state, "2026-05-20");
-    assert_refused(&d, say_as(&d, &d.officer, waive_right, "{'code':'guarantee'}"), "“理由”");
-    assert_refused(&d, say_as(&d, &d.officer, waive_right, "{'code':'fee','reason':'不'}"),
+    assert_refused(&d, say_as(&d, &d.officer, request_waiver_of_right, "{'code':'guarantee'}"),
+                   "“理由”");
+    assert_refused(&d,
+                   say_as(&d, &d.officer, request_waiver_of_right, "{'code':'fee','reason':'不'}"),
                    "当前无此期限");
-    assert_ok(say_as(&d, &d.officer, waive_right, GIVE_UP));
+    assert_ok(say_as(&d, &d.officer, request_waiver_of_right, GIVE_UP));
     assert_row(&d, "guarantee", "waits_for_review", "true");
     assert_row(&d, "limitation", "waits_for_review", "");
-    assert_refused(&d, say_as(&d, &d.officer, waive_right, GIVE_UP), "请等待复核");
-    assert_refused(&d, say_as(&d, &d.officer, confirm_waiver, "{}"), "另一人复核");
-    assert_refused(&d, say_as(&d, &d.reviewer, reject_waiver, "{}"), "“理由”");
-    assert_ok(say_as(&d, &d.reviewer, reject_waiver, "{'reason':'再查一查'}"));
+    assert_refused(&d, say_as(&d, &d.officer, request_waiver_of_right, GIVE_UP), "请等待复核");
+    assert_refused(&d, say_as(&d, &d.officer, confirm_waiver_or_status_change, "{}"), "另一人复核");
+    assert_refused(&d, say_as(&d, &d.reviewer, reject_waiver_or_status_change, "{}"), "“理由”");
+    assert_ok(say_as(&d, &d.reviewer, reject_waiver_or_status_change, "{'reason':'再查一查'}"));
     assert_row(&d, "guarantee", "waits_for_review", "");
-    assert_ok(say_as(&d, &d.officer, waive_right, GIVE_UP));
+    assert_ok(say_as(&d, &d.officer, request_waiver_of_right, GIVE_UP));
     const struct desk asked = d;
-    assert_ok(say_as(&d, &d.reviewer, confirm_waiver, "{}"));
+    assert_ok(say_as(&d, &d.reviewer, confirm_waiver_or_status_change, "{}"));
     assert_row(&d, "guarantee", "last", "");
     assert_row(&d, "limitation", "last", "2027-06-03");
     d = asked;
-    assert_refused(&d, say_as(&d, &d.reviewer, reject_waiver, "{'reason':'晚了'}"), "不是待复核");
-    assert_ok(say_as(&d, &d.officer, revoke_event, "{'reason':'找到财产了'}"));
+    assert_refused(&d, say_as(&d, &d.reviewer, reject_waiver_or_status_change, "{'reason':'晚了'}"),
+                   "不是待复核");
+    assert_ok(say_as(&d, &d.officer, revoke_manual_loan_event, "{'reason':'找到财产了'}"));
     assert_row(&d, "guarantee", "last", "2026-06-03");
 
     DEFER(loan_deadlines_fini) struct loan_deadlines days = desk_read(&d);
@@ -301,8 +307,9 @@ static void a_waiver_counts_once_another_has_confirmed_it(void **state)
 static void a_right_that_is_renewed_comes_back(void **state)
 {
     struct desk d = desk_open(state, "2026-05-20");
-    assert_ok(say_as(&d, &d.officer, waive_right, "{'code':'limitation','reason':'核销'}"));
-    assert_ok(say_as(&d, &d.reviewer, confirm_waiver, "{}"));
+    assert_ok(
+        say_as(&d, &d.officer, request_waiver_of_right, "{'code':'limitation','reason':'核销'}"));
+    assert_ok(say_as(&d, &d.reviewer, confirm_waiver_or_status_change, "{}"));
     assert_row(&d, "limitation", "last", "");
     d.today = "2026-05-22";
     desk_enter(&d, "promised", "2026-05-21", "");
@@ -330,7 +337,8 @@ static void an_entry_is_changed_only_beside_its_last_day(void **state)
               d.record);
     assert_row(&d, "limitation", "last", "2029-03-02");
 
-    const struct permission_request    permit = account_permission_query(&d.officer, ACT_SUIT_MEND);
+    const struct permission_request permit =
+        account_build_permission_request(&d.officer, ACT_SUIT_AMEND);
     const struct manual_record_context by = {&d.loan.b->f.bank, d.loan.b->f.db, &d.officer, &permit,
                                              clock_now()};
     DEFER(buf_fini) struct buf         why = {0};
@@ -348,9 +356,10 @@ static void a_court_that_was_asked_rests_for_a_week(void **state)
 {
     struct desk d = desk_open(state, "2026-01-20");
     desk_enter(&d, "filed", "2026-01-05", "");
-    assert_refused(&d, say_as(&d, &d.officer, record_court_inquiry, "{'code':'limitation'}"),
-                   "不是法院的期限");
-    assert_ok(say_as(&d, &d.officer, record_court_inquiry, "{'code':'accept'}"));
+    assert_refused(
+        &d, say_as(&d, &d.officer, record_deadline_inquiry_to_court, "{'code':'limitation'}"),
+        "不是法院的期限");
+    assert_ok(say_as(&d, &d.officer, record_deadline_inquiry_to_court, "{'code':'accept'}"));
     d.today = "2026-01-26";
     assert_row(&d, "accept", "rests_until", "2026-01-27");
     d.today = "2026-01-27";

@@ -1,5 +1,5 @@
 /* From the list of last days to what is said of a suit. JSON is written with ' for ". */
-#include "app/litigation/deadline/expiry_screening.h"
+#include "app/litigation/deadline/screen_expired_rights.h"
 
 #include "app/litigation/history_fixture.h"
 #include "app/litigation/life_fixture.h"
@@ -26,10 +26,10 @@ static void assert_findings(const char *events, const char *suit, const char *da
     DEFER(json_unref) json_t                              *sued = json_of_quoted(suit);
     DEFER(screening_results_fini) struct screening_results f = {0};
     DEFER(buf_fini) struct buf                             said = {0};
-    assert_ok(expiry_screening_add(history, sued, day_of_text(day), &f));
+    assert_ok(screen_expired_rights(history, sued, day_of_text(day), &f));
     POOL_EACH(one, f)
-        assert_ok(buf_add_all(&said, screening_definition(one->id)->code, " ",
-                              screening_level_name(one->level), ": ", one->reason, ";"));
+        assert_ok(buf_add_all(&said, screening_finding_definition_of(one->id)->code, " ",
+                              screening_severity_name(one->level), ": ", one->reason, ";"));
     assert_ok(buf_add_byte(&said, 0));
     assert_string_equal((const char *)said.p, expected);
 }

@@ -1,16 +1,16 @@
 /* A suit's evidence is complete, and what speaks against the bank is never left out. */
-#include "app/litigation/correction/suit_changes.h"
-#include "app/litigation/draft/consent_bundle.h"
+#include "app/litigation/correction/suit_changes_since_draft.h"
+#include "app/litigation/draft/consent_bundle_pdf.h"
 #include "app/litigation/draft/record_printout.h"
 #include "app/litigation/motion/cosigned_suit.h"
-#include "app/litigation/motion/kinds/court_file.h"
+#include "app/litigation/motion/kinds/court_case_file.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/loan/issue_voucher.h"
 #include "app/loan/party_visible_records.h"
 #include "app/loan/verify_evidence.h"
 #include "core/certificate.h"
-#include "document/recognition/pdf_tool.h"
-#include "store/litigation/newest_record.h"
+#include "document/recognition/poppler_pdf_tools.h"
+#include "store/litigation/newest_loan_record.h"
 
 #define SIGNING "签署借款合同"
 #define RECEIPT                                                                                    \
@@ -72,14 +72,16 @@ static void screen_suit(struct sued *x, const char *answers, struct screened_loa
     DEFER(buf_fini) struct buf why = {0};
     DEFER(json_unref) json_t  *given = json_of_quoted(answers);
     publish_all(x);
-    assert_ok(loan_screen(&x->l,
-                          &(struct loan_screening_request){
-                              BYTES_LIT("HT-1"), day_of_text("2025-03-03"), true, .answers = given},
-                          s, &why));
+    assert_ok(loan_screen_for_suit(&x->l,
+                                   &(struct loan_screening_request){BYTES_LIT("HT-1"),
+                                                                    day_of_text("2025-03-03"), true,
+                                                                    .typed_fields = given},
+                                   s, &why));
 }
 
 /* The reason of this finding; "": screening does not find it. */
-static const char *screening_says(struct sued *x, const char *answers, enum screening_code id)
+static const char *screening_says(struct sued *x, const char *answers,
+                                  enum screening_finding_code id)
 {
     DEFER(screened_loan_fini) struct screened_loan s = {0};
     screen_suit(x, answers, &s);
@@ -92,7 +94,7 @@ static const char *screening_says(struct sued *x, const char *answers, enum scre
 static const char *listed_names(struct sued *x, const char *answers)
 {
     DEFER(screened_loan_fini) struct screened_loan s = {0};
-    DEFER(suit_close) struct opened_suit          *opened = NULL;
+    DEFER(parsed_suit_free) struct parsed_suit    *opened = NULL;
     struct paper                                   list;
     size_t                                         at = 0;
     screen_suit(x, answers, &s);
@@ -100,8 +102,8 @@ static const char *listed_names(struct sued *x, const char *answers)
     json_decref(x->text);
     x->text = json_incref(s.suit);
     char *text = json_dumps(s.suit, JSON_COMPACT);
-    assert_ok(suit_open(bytes_str(text), &opened));
-    assert_ok(suit_paper_rows(opened, PAPER_EVIDENCE, &list));
+    assert_ok(suit_parse(bytes_str(text), &opened));
+    assert_ok(suit_build_document_content(opened, PAPER_EVIDENCE, &list));
     for (size_t i = 0; i < list.rows_n; i++)
         at += (size_t)snprintf(x->why + at, sizeof x->why - at, "%.*s|",
                                (int)list.rows[i].cells[1].n, list.rows[i].cells[1].p);
@@ -118,10 +120,11 @@ static void a_receipt_is_filed_with_its_own_certificate(void **state)
                         "《借款合同》|借据及放款记录|还款明细|催收记录|利息计算表|"
                         "催收记录（送达回执）|");
     assert_string_equal(text_at(x, "annexes/0/check"), EVIDENCE_INTACT);
-    const struct evidence_file file = suit_evidence_file(json_path_get(x->text, "annexes/0"));
-    assert_ok(evidence_file(x->l.bank, x->l.db, file.id, file.n, &receipt));
+    const struct evidence_file file = suit_evidence_item_file(json_path_get(x->text, "annexes/0"));
+    assert_ok(evidence_read_file(x->l.bank, x->l.db, file.record_id, file.file_number, &receipt));
     assert_true(bytes_eq(buf_bytes(&receipt), BYTES_LIT("%PDF-1.7 b")));
-    assert_ok(evidence_certificate(x->l.bank, x->l.db, file, buf_bytes(&receipt), &certificate));
+    assert_ok(evidence_issue_court_certificate(x->l.bank, x->l.db, file, buf_bytes(&receipt),
+                                               &certificate));
 }
 
 static void a_letter_in_the_record_of_its_dispatch_is_filed(void **state)
@@ -186,14 +189,14 @@ static void a_notice_that_came_back_after_all_stops(void **state)
 
 static void an_authorisation_that_cannot_be_shown_is_reported(void **state)
 {
-    struct sued                                      *x = with_consents(state);
-    DEFER(screened_loan_fini) struct screened_loan    s = {0};
-    DEFER(evidence_links_free) struct evidence_links *links = NULL;
+    struct sued                                              *x = with_consents(state);
+    DEFER(screened_loan_fini) struct screened_loan            s = {0};
+    DEFER(suit_evidence_list_free) struct suit_evidence_list *links = NULL;
     record_consent(x, "consent.grant",
                    "'consent_no':'SQ-9','agreement':'业务授权','version':'1','purposes':'贷款'",
                    PDF_FILE); /* which has no pages */
     screen_suit(x, "{}", &s);
-    assert_ok(evidence_link(&x->l, &s.facts, &s.claim, s.suit, &links));
+    assert_ok(evidence_select_for_suit(&x->l, &s.facts, &s.claim, s.suit, &links));
     assert_int_equal(links->list[links->n - 1].exhibit->records_n, 3);
     assert_ok(evidence_warn_doubtful_consents(links, &s.findings));
     assert_non_null(screening_results_find(&s.findings, SCREENING_DRAFT_CONSENT_DOUBTFUL));
@@ -210,10 +213,10 @@ static void record_grant(struct sued *x, const char *day, int number, bool is_wi
 
 static void endless_authorisations_neither_stop_nor_swell_a_suit(void **state)
 {
-    struct sued                                      *x = *state;
-    DEFER(screened_loan_fini) struct screened_loan    s = {0};
-    DEFER(evidence_links_free) struct evidence_links *links = NULL;
-    DEFER(buf_fini) struct buf                        listed = {0};
+    struct sued                                              *x = *state;
+    DEFER(screened_loan_fini) struct screened_loan            s = {0};
+    DEFER(suit_evidence_list_free) struct suit_evidence_list *links = NULL;
+    DEFER(buf_fini) struct buf                                listed = {0};
     record_grant(x, "2023-01-01", 1, true);
     record_grant(x, "2023-01-02", 2, true);
     record_grant(x, "2023-01-03", 3, true); /* the last before the contract */
@@ -221,7 +224,7 @@ static void endless_authorisations_neither_stop_nor_swell_a_suit(void **state)
     for (int i = 9; i <= VOUCHER_RECORDS_MAX / 2 + 9; i++) record_grant(x, "2024-07-01", i, true);
     screen_suit(x, "{}", &s);
     assert_null(screening_results_find(&s.findings, SCREENING_SCREEN_TOO_LARGE));
-    assert_ok(evidence_link(&x->l, &s.facts, &s.claim, s.suit, &links));
+    assert_ok(evidence_select_for_suit(&x->l, &s.facts, &s.claim, s.suit, &links));
     DEFER(consent_bundle_fini) struct consent_bundle b = {0};
     assert_ok(consent_bundle_find(&s.facts, s.suit, &b));
     for (size_t i = 0; i < b.n; i++)
@@ -251,14 +254,14 @@ static void a_check_that_fails_after_the_draft_outdates_it(void **state)
 {
     struct sued                                 *x = with_consents(state);
     DEFER(suit_changes_fini) struct suit_changes changes = {0};
-    struct newest_record                         drafted;
+    struct newest_loan_record                    drafted;
     file_suit(x, "{}");
-    assert_ok(newest_record_until(x->l.db, x->suit.matter_id, INT64_MAX, &drafted));
+    assert_ok(newest_record_received_until(x->l.db, x->suit.matter_id, INT64_MAX, &drafted));
     record_check(x, "2024-03-01", LIN, SIGNING, "不通过");
     DEFER(loaded_suit_fini)
-    struct loaded_suit loaded = loaded_suit_of(x->l.bank, x->l.db, &x->suit);
-    assert_ok(suit_changes_since(&x->l, &loaded, drafted.seq, &changes));
-    assert_int_equal(changes.reasons, CHANGE_STOPPED);
+    struct loaded_suit loaded = loaded_suit_init(x->l.bank, x->l.db, &x->suit);
+    assert_ok(suit_changes_find_since_record(&x->l, &loaded, drafted.seq, &changes));
+    assert_int_equal(changes.reasons, CHANGE_NEWLY_BLOCKED);
 }
 
 /* An approved suit as releases stored it that did not look at identity checks. */
@@ -272,18 +275,18 @@ static void an_older_approved_suit_is_stopped_by_a_failed_check(void **state)
         record_check(x, is_failed ? "2024-03-02" : "2024-03-01", LIN, SIGNING,
                      is_failed ? "不通过" : "通过");
         screen_suit(x, "{}", &s);
-        DEFER(json_unref) json_t *counted = loan_claim_snapshot(&s.claim);
+        DEFER(json_unref) json_t *counted = loan_claim_encode_snapshot(&s.claim);
         assert_ok(suit_settings_add_rules_to_snapshot(x->l.settings, counted));
-        const struct suit_text text = {.suit = s.suit,
-                                       .seen_seq =
-                                           s.facts.rows.records[s.facts.rows.records_n - 1].seq,
-                                       .counted = counted};
+        const struct suit_stored_content text = {
+            .suit = s.suit,
+            .last_record_seq = s.facts.rows.records[s.facts.rows.records_n - 1].seq,
+            .calculation = counted};
         old.matter_id = s.facts.matter_id;
-        assert_ok(suit_text_encrypt(x->l.bank, x->l.db, &text, &old));
+        assert_ok(suit_content_encrypt(x->l.bank, x->l.db, &text, &old));
         DEFER(loaded_suit_fini)
-        struct loaded_suit loaded = loaded_suit_of(x->l.bank, x->l.db, &old);
-        assert_ok(suit_changes_find(&x->l, &loaded, &changes));
-        assert_int_equal(changes.reasons, is_failed ? CHANGE_STOPPED : 0);
+        struct loaded_suit loaded = loaded_suit_init(x->l.bank, x->l.db, &old);
+        assert_ok(suit_changes_find_since_draft(&x->l, &loaded, &changes));
+        assert_int_equal(changes.reasons, is_failed ? CHANGE_NEWLY_BLOCKED : 0);
     }
 }
 
@@ -354,18 +357,19 @@ static void only_the_court_gets_the_number_of_a_notices_addressee(void **state)
                       "'party.id_number':'" ZHOU "'",
                       PDF_FILE);
     screen_suit(x, "{}", &s);
-    const struct voucher_record *notice = loan_fact_record(&s.facts, "loan.notice", 0);
+    const struct voucher_record *notice = loan_newest_record_of_kind(&s.facts, "loan.notice", 0);
     const struct evidence_file   file = {notice->id, 1};
     assert_ok(evidence_read_first_file(x->l.bank, x->l.db, notice->id, &letter));
-    assert_ok(evidence_certificate(x->l.bank, x->l.db, file, buf_bytes(&letter), &made));
+    assert_ok(
+        evidence_issue_court_certificate(x->l.bank, x->l.db, file, buf_bytes(&letter), &made));
     assert_true(discloses_party_number(&made));
-    assert_ok(evidence_certificate_for_defendants(x->l.bank, x->l.db, &s.facts, file,
-                                                  buf_bytes(&letter), &made));
+    assert_ok(evidence_issue_cert_for_defendants(x->l.bank, x->l.db, &s.facts, file,
+                                                 buf_bytes(&letter), &made));
     assert_false(discloses_party_number(&made));
-    assert_ok(party_record_certificate(x->l.bank, x->l.db, notice->id, &made));
+    assert_ok(party_issue_record_certificate(x->l.bank, x->l.db, notice->id, &made));
     assert_false(discloses_party_number(&made));
     assert_ok(record_printout_pdf(&s.facts, "催收记录", &notice, 1, sued_fonts, &made));
-    assert_ok(pdf_tool_plain_text(buf_bytes(&made), &text));
+    assert_ok(pdf_tool_extract_plain_text(buf_bytes(&made), &text));
     assert_ok(buf_add_byte(&text, 0));
     assert_non_null(strstr((const char *)text.p, "周建"));
     assert_null(strstr((const char *)text.p, "19650410")); /* a cell may break the whole number */

@@ -31,13 +31,15 @@ static int set_up(void **state)
     w->records[0] = (struct voucher_record){
         .kind = BYTES_LIT("loan.contract"), .fields_n = 1, .fields = &w->signature};
     w->payment = &w->entry;
-    w->notes[0] = w->notes[1] = (struct loan_note){
-        .is_sued = true, .payments_n = 1, .payments = &w->payment, .books.repayment = w->payment};
+    w->notes[0] = w->notes[1] = (struct loan_note){.is_sued = true,
+                                                   .payments_n = 1,
+                                                   .payments = &w->payment,
+                                                   .bank_balances.repayment = w->payment};
     w->notes[0].reminder = &w->entry;
     w->loan = (struct screened_loan){
         .facts.rows = {.records_n = COUNT_OF(w->records), .records = w->records},
         .claim = {.notes_n = COUNT_OF(w->notes),
-                  .counted = {.notes_n = COUNT_OF(w->notes), .notes = w->notes}},
+                  .calculation = {.notes_n = COUNT_OF(w->notes), .notes = w->notes}},
         .suit = json_pack("{s:{s:{s:{s:s}}}}", "contract", "clauses", "jurisdiction", "text",
                           "向贷款人住所地法院起诉")};
     w->extent = SCREENED_WHOLE;
@@ -75,7 +77,7 @@ static void with_all_records_all_rules_have_run(void **state)
 static void what_is_not_there_was_not_checked(void **state)
 {
     struct world *w = *state;
-    w->notes[1].books.repayment = NULL;
+    w->notes[1].bank_balances.repayment = NULL;
     /* One of two notes has no balance of the bank's books. */
     NEVER_SAYS("计算相符", assert_false(is_said(w, "passed", "计算相符")));
     assert_true(is_said(w, "unchecked", "金额"));

@@ -1,24 +1,24 @@
 /* What the bank reads in a court's status. */
-#include "app/litigation/filing/filing_update.h"
+#include "app/litigation/filing/update_filing_state.h"
 
-#include "app/court_status.h"
+#include "app/decoded_filing_status.h"
 #include "check.h"
 #include "never_says.h"
 #include "host/json_ref.h"
-#include "litigation/case/case_stage.h"
+#include "litigation/case/filed_suit_progress.h"
 #include "quoted_json.h"
 
-static enum case_stage stage_of(const char *status_text)
+static enum filed_suit_api_stage stage_of(const char *status_text)
 {
     DEFER(json_unref) json_t                    *stored = json_quoted(status_text);
     DEFER(court_status_fini) struct court_status status = {0};
     assert_ok(court_status_decode(stored, NULL, &status));
-    const struct filed_suit_facts f = {.filing = FILING_FILED,
-                                       .court_state = COURT_ACCEPTED,
-                                       .is_fee_open =
-                                           money_fen(court_status_unpaid_fee(&status)) > 0,
-                                       .is_dismissed = court_status_is_dismissed(&status)};
-    return case_stage_of(case_progress_of(&f));
+    const struct filed_suit_stage_input f = {.filing = FILING_FILED,
+                                             .court_state = COURT_ACCEPTED,
+                                             .is_fee_unpaid =
+                                                 money_fen(court_status_unpaid_fee(&status)) > 0,
+                                             .is_dismissed = court_status_is_dismissed(&status)};
+    return filed_suit_api_stage_of(filed_suit_progress_of(&f));
 }
 
 static void a_dismissed_case_is_stopped(void **state)
@@ -41,8 +41,10 @@ static void a_late_certificate_is_no_paper_of_a_defendant(void **state)
     DEFER(court_status_fini) struct court_status status = {0};
     (void)state;
     assert_ok(court_status_decode(stored, NULL, &status));
-    assert_true(docket_entry_is_defendant_paper(stored, &status.course.docket.all[0]));
-    assert_false(docket_entry_is_defendant_paper(stored, &status.course.docket.all[1]));
+    assert_true(
+        docket_entry_is_defendant_document(stored, &status.progress.docket.stored_entries[0]));
+    assert_false(
+        docket_entry_is_defendant_document(stored, &status.progress.docket.stored_entries[1]));
 }
 
 int main(void)

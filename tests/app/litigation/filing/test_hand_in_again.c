@@ -1,10 +1,10 @@
 /* A docket only grows: which entries does a court have no more, and what goes back to it? */
-#include "app/litigation/filing/resubmit_filings.h"
+#include "app/litigation/filing/resubmit_lost_filings.h"
 
 #include "host/json_ref.h"
 #include "store/litigation/filing_todo.h"
 #include "store/litigation/kept_status.h"
-#include "store/litigation/suit.h"
+#include "store/litigation/suit_table.h"
 #include "store/store_fixture.h"
 
 static bool has_lost(const char *held, const char *newer)
@@ -76,7 +76,7 @@ static void loses(struct filing *f, const char *status, const char *kept)
     DEFER(kept_status_fini) struct kept_status k = {0};
     f->status.n = 0;
     assert_ok(buf_add_str(&f->status, status));
-    assert_ok(filing_mark_lost(db, f));
+    assert_ok(filing_mark_lost_by_court(db, f));
     assert_ok(kept_status_get(db, f->id, &k));
     assert_ok(buf_add_byte(&k.status, 0));
     assert_string_equal((const char *)k.status.p, kept);

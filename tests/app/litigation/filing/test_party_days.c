@@ -1,10 +1,10 @@
 /* Which last days each of two defendants is shown. */
-#include "app/litigation/filing/party_deadlines.h"
+#include "app/litigation/filing/defendant_deadlines.h"
 
-#include "app/litigation/filing/party_docket.h"
+#include "app/litigation/filing/docket_shown_to_defendant.h"
 #include "app/litigation/filing/party_fixture.h"
 #include "app/litigation/history_fixture.h"
-#include "app/litigation/suit/suit_on_file.h"
+#include "app/litigation/suit/suit_as_filed.h"
 #include "held_fixture.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -34,18 +34,18 @@ static json_t *held_with(const char *entries)
 
 static void assert_days(const char *entries, uint64_t his, const char *today, const char *expected)
 {
-    char                      text[2048];
-    struct party_status       at;
-    struct date               day;
-    size_t                    n = 0;
-    DEFER(json_unref) json_t *held = held_with(entries);
-    struct party_deadlines    counted;
+    char                         text[2048];
+    struct defendant_case_status at;
+    struct date                  day;
+    size_t                       n = 0;
+    DEFER(json_unref) json_t    *held = held_with(entries);
+    struct defendant_deadlines   counted;
     assert_ok(date_decode(bytes_str(today), &day));
     assert_ok(read_party(json_object_get(held, "status"), his, day, &at, NULL));
-    DEFER(suit_on_file_fini) struct suit_on_file suit = {0};
+    DEFER(suit_as_filed_fini) struct suit_as_filed suit = {0};
     assert_ok(held_of_json(held, &suit));
-    assert_ok(party_deadlines_of(&suit, his, &at, day, &counted));
-    DEFER(json_unref) json_t *days = party_deadlines_json(&counted);
+    assert_ok(defendant_deadlines_calculate(&suit, his, &at, day, &counted));
+    DEFER(json_unref) json_t *days = defendant_deadlines_to_json(&counted);
     text[0] = 0;
     for (size_t i = 0; i < json_array_size(days); i++) {
         const json_t *row = json_array_get(days, i);
@@ -94,19 +94,20 @@ static void a_judgment_that_nobody_appeals_is_to_be_performed(void **state)
 /* Staff have entered that the first defendant was served on 24 February. */
 static bool sees_suit(const char *entries, uint64_t his)
 {
-    DEFER(json_unref) json_t                    *held = held_with(entries);
-    DEFER(suit_on_file_fini) struct suit_on_file suit = {0};
+    DEFER(json_unref) json_t                      *held = held_with(entries);
+    DEFER(suit_as_filed_fini) struct suit_as_filed suit = {0};
     DEFER(loan_history_free)
     struct loan_history *h = history_of_quoted(
         "{'day':'2026-03-03','parties':[{'key':'A','name':'甲'},{'key':'B','name':'乙'}],"
         "'events':[{'event':'served','on':'2026-02-24','suit':'S','party':'A'}]}");
-    struct party_status at;
+    struct defendant_case_status at;
     h->events.all[0].record = "R1";
     assert_ok(held_of_json(held, &suit));
-    const struct docket told = suit.status.course.docket;
-    assert_ok(party_docket_add_staff_entries(&suit, &told, h));
-    return party_status_on(&suit.status.course, (struct person_party_numbers){his, 2}, h->day,
-                           &at) == GZ_OK;
+    const struct docket told = suit.status.progress.docket;
+    assert_ok(defendant_docket_add_staff_entries(&suit, &told, h));
+    return defendant_case_status_on(&suit.status.progress,
+                                    (struct defendant_participant_numbers){his, 2}, h->day,
+                                    &at) == GZ_OK;
 }
 
 static void a_service_that_staff_enter_shows_the_suit_to_nobody_else(void **state)

@@ -1,6 +1,6 @@
 /* Which sums of a judgment a defendant is told. The contract's sums are tested through the running
  * bank (e2e/served_people.py). */
-#include "app/litigation/filing/party_debt.h"
+#include "app/litigation/filing/debt_shown_to_defendant.h"
 
 #include "check.h"
 #include "host/json_member.h"
@@ -11,19 +11,20 @@ static struct judgment_debtor liable[] = {
     {{"shop", .liability = LIABLE_DEBTOR}, .name = "甲"},
     {{"joint", LIABLE_JOINT, .limit = 5000}, .name = "乙"},
     {{"free", .liability = LIABLE_NONE}, .name = "乙"},
-    {{"quit", LIABLE_JOINT, .limit = 900}, .name = "乙", .has_paid_some = true},
+    {{"quit", LIABLE_JOINT, .limit = 900}, .name = "乙", .has_used_part_of_cap = true},
     {{"bankrupt", .liability = LIABLE_JOINT}, .name = "乙", .bankrupt_on = {2026, 5, 1}}};
-static struct received_money       paid = {{2026, 5, 1}, 900, .payer = "丁"};
-static struct judgment_entry       lead = {ENTRY_IS_LEAD, .counts = true, .lead = "丙"};
-static const struct history_suit   suit = {.entries = {&lead, 1}};
-static const struct operative_part part = {.sums = {.principal = 9000, .fee = 200}, .other = "乙"};
-static const struct judged_debt    not_entered = {&suit, .asked.total = 10000};
-static const struct judged_debt    entered = {&suit,
-                                              .asked.total = 10000,
-                                              .came_in = {&paid, 1},
-                                              .part = &part,
-                                              .owed = {.total = 8500, .delay = 50},
-                                              .liable = {liable, COUNT_OF(liable)}};
+static struct received_payment paid = {{2026, 5, 1}, 900, .payer = "丁"};
+static struct judgment_entry lead = {ENTRY_IS_ASSET_LEAD, .is_in_force = true, .asset_lead = "丙"};
+static const struct suit_in_history       suit = {.entries = {&lead, 1}};
+static const struct operative_part        part = {.sums = {.principal = 9000, .fee = 200},
+                                                  .other_orders = "乙"};
+static const struct judgment_debt_summary not_entered = {&suit, .claim.total = 10000};
+static const struct judgment_debt_summary entered = {&suit,
+                                                     .claim.total = 10000,
+                                                     .received = {&paid, 1},
+                                                     .operative_part = &part,
+                                                     .owed = {.total = 8500, .delay_interest = 50},
+                                                     .liable = {liable, COUNT_OF(liable)}};
 
 /* His part, the sum judged, and the sums of today and tomorrow; "-" where one is not told. */
 static void assert_sums(const json_t *debt, const char *expected)
@@ -43,10 +44,10 @@ static void assert_sums(const json_t *debt, const char *expected)
 static void each_reads_his_own_part_and_no_more(void **state)
 {
     static const struct {
-        const struct judged_debt *debt;
-        struct party_history_keys keys;
-        bool                      has_decision;
-        const char               *end, *told; /* end: of the enforcement */
+        const struct judgment_debt_summary *debt;
+        struct party_history_keys           keys;
+        bool                                has_decision;
+        const char                         *end, *told; /* end: of the enforcement */
     } rows[] = {
         {&entered, {{"shop"}, 1}, true, "", "debtor - 90.00 85.00 85.10 9.00"},
         {&entered, {{"joint"}, 1}, true, "", "joint 50.00 90.00 85.00 85.10 9.00"},
@@ -69,12 +70,12 @@ static void each_reads_his_own_part_and_no_more(void **state)
     for (size_t i = 0; i < COUNT_OF(rows); i++) {
         DEFER(json_unref)
         json_t                   *debt = json_object();
-        const struct docket_entry entry = {.result = docket_result_of(rows[i].end)};
-        const struct party_status at = {.stage = rows[i].end[0] == 0 ? PARTY_IN_FORCE
-                                                                     : PARTY_ENFORCEMENT_ENDED,
-                                        .entry = &entry,
-                                        .has_decision = rows[i].has_decision};
-        assert_ok(party_debt_from_judgment(
+        const struct docket_entry entry = {.result = docket_outcome_from_name(rows[i].end)};
+        const struct defendant_case_status at = {
+            .stage = rows[i].end[0] == 0 ? PARTY_IN_FORCE : PARTY_ENFORCEMENT_ENDED,
+            .entry = &entry,
+            .may_see_decision = rows[i].has_decision};
+        assert_ok(defendant_debt_set_judgment_fields(
             &(struct defendant_judgment_debt){rows[i].debt, tomorrow, rows[i].keys}, &at, debt));
         assert_sums(debt, rows[i].told);
         /* Names, leads and who has paid are all the text here that is not ASCII. */

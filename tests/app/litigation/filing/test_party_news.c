@@ -1,5 +1,5 @@
 /* What each of two defendants is told beside his stage, and what is kept from him. */
-#include "app/litigation/filing/defendant_updates.h"
+#include "app/litigation/filing/case_updates_for_defendant.h"
 
 #include "app/litigation/filing/party_fixture.h"
 #include "held_fixture.h"
@@ -23,8 +23,8 @@ struct told {
 
 static void assert_told(const struct told *row, size_t place)
 {
-    char                text[TEXT_MAX];
-    struct party_status at;
+    char                         text[TEXT_MAX];
+    struct defendant_case_status at;
     (void)snprintf(text, sizeof text,
                    "{'suit':{'result':{'total':'100.00'},'preserve':{'property':['林晓岚的存款']}},"
                    "'requests':[{}%s],'held':{'rolls':[{'participants':[{'role':'plaintiff'},"
@@ -33,21 +33,21 @@ static void assert_told(const struct told *row, size_t place)
                        "served", "03-02", 2) TO("served", "03-02", 3) "%s]}}}",
                    row->requests, row->entries);
     DEFER(json_unref) json_t *all = json_quoted(text), *is = json_quoted(row->is), *news = NULL;
-    DEFER(suit_on_file_fini) struct suit_on_file suit = {0};
+    DEFER(suit_as_filed_fini) struct suit_as_filed suit = {0};
     assert_ok(held_of_json(json_object_get(all, "held"), &suit));
-    struct defendant_updates_input f = {
-        .suit = json_object_get(all, "suit"), .held = &suit, .his = row->his};
+    struct defendant_case_update_input f = {
+        .suit = json_object_get(all, "suit"), .suit_on_file = &suit, .defendant_bits = row->his};
     JSON_EACH(r, json_object_get(all, "requests")) {
         DEFER(court_status_fini) struct court_status status = {0};
         assert_ok(court_status_decode(json_object_get(r, "status"), NULL, &status));
-        const struct bank_request_at_court request = {json_member_str(r, "kind"),
-                                                      status.course.state, status.received_on,
-                                                      json_object_get(r, "line")};
+        const struct bank_motion_at_court request = {json_member_str(r, "kind"),
+                                                     status.progress.state, status.received_on,
+                                                     json_object_get(r, "line")};
         POOL_APPEND(&suit.pool, f.requests, &request);
     }
     assert_ok(read_party(json_path_get(all, "held/status"), row->his, (struct date){2026, 6, 1},
                          &at, &f.docket));
-    assert_ok(defendant_updates_json(&f, &at, &news));
+    assert_ok(case_updates_for_defendant_json(&f, &at, &news));
     DEFER(json_unref) json_t *said = json_pack("[O]", json_object_get(news, row->member));
     if (!json_equal(said, is)) fail_msg("row %zu: %s", place, json_dumps(said, 0));
 }

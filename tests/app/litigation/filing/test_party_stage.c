@@ -1,7 +1,7 @@
 /* How a suit stands for each of two defendants, entry by entry. */
 #include "app/litigation/filing/party_fixture.h"
 
-#include "app/litigation/filing/served_papers.h"
+#include "app/litigation/filing/documents_served_on_defendant.h"
 #include "check.h"
 #include "host/json_ref.h"
 
@@ -30,17 +30,18 @@ static json_t *status_of(const char *state, const char *entries)
 /* His stage, and behind it the last days that he is told. */
 static const char *told(const char *state, const char *entries, uint64_t his, const char *today)
 {
-    static char               text[128];
-    DEFER(json_unref) json_t *status = status_of(state, entries);
-    struct party_status       at;
-    struct date               day;
-    char                      answer[DATE_TEXT_SIZE], appeal[DATE_TEXT_SIZE];
+    static char                  text[128];
+    DEFER(json_unref) json_t    *status = status_of(state, entries);
+    struct defendant_case_status at;
+    struct date                  day;
+    char                         answer[DATE_TEXT_SIZE], appeal[DATE_TEXT_SIZE];
     assert_ok(date_decode(bytes_str(today), &day));
     const enum gz_err e = read_party(status, his, day, &at, NULL);
     if (e == GZ_MISSING) return "nothing";
     assert_ok(e);
-    const char *answer_by = at.has_one_day ? date_encode(at.answer_by.date, answer) : "in 15 days";
-    (void)snprintf(text, sizeof text, "%s%s%s%s%s", party_stage_name(at.stage),
+    const char *answer_by =
+        at.is_service_date_certain ? date_encode(at.answer_by.date, answer) : "in 15 days";
+    (void)snprintf(text, sizeof text, "%s%s%s%s%s", defendant_case_stage_name(at.stage),
                    at.may_answer ? ", answer " : "", at.may_answer ? answer_by : "",
                    at.appeal_by.year != 0 ? ", appeal " : "",
                    at.appeal_by.year != 0 ? date_encode(at.appeal_by, appeal) : "");
@@ -77,10 +78,10 @@ static void entries_without_a_party_count_once_all_are_served(void **state)
 
 static int coming_hearing_day(const char *entries)
 {
-    DEFER(json_unref) json_t                        *status = status_of("accepted", entries);
-    DEFER(court_progress_fini) struct court_progress c = {0};
+    DEFER(json_unref) json_t                             *status = status_of("accepted", entries);
+    DEFER(court_progress_fini) struct court_case_progress c = {0};
     assert_ok(court_progress_decode(status, NULL, &c));
-    return court_progress_hearing_day(&c).day;
+    return court_case_hearing_date(&c).day;
 }
 
 static void a_hearing_is_ahead_until_its_day_is_over(void **state)
@@ -211,12 +212,13 @@ static void he_reads_a_decision_only_once_he_has_it(void **state)
     };
     (void)state;
     for (size_t i = 0; i < COUNT_OF(rows); i++) {
-        DEFER(json_unref) json_t *status = status_of("accepted", rows[i].entries);
-        struct party_status       at;
+        DEFER(json_unref) json_t    *status = status_of("accepted", rows[i].entries);
+        struct defendant_case_status at;
         assert_ok(read_party(status, FIRST, (struct date){2026, 7, 10}, &at, NULL));
-        if (strcmp(party_stage_name(at.stage), rows[i].stage) != 0 ||
-            at.has_decision != rows[i].has_decision)
-            fail_msg("row %zu: %s, %d", i, party_stage_name(at.stage), at.has_decision);
+        if (strcmp(defendant_case_stage_name(at.stage), rows[i].stage) != 0 ||
+            at.may_see_decision != rows[i].has_decision)
+            fail_msg("row %zu: %s, %d", i, defendant_case_stage_name(at.stage),
+                     at.may_see_decision);
     }
 }
 
@@ -228,14 +230,15 @@ static void a_moved_hearing_and_a_withdrawal_keep_their_days(void **state)
            *second = status_of("accepted", SERVED_BOTH HEARING AGAIN("2026-04-16")),
            *ended = status_of("withdrawn", SERVED_BOTH ENTRY("withdrawn", "2026-04-01", "")
                                                ENTRY("released", "2026-04-09", ""));
-    const uint64_t      first = FIRST;
-    const struct date   today = {2026, 4, 20};
-    struct party_status at;
+    const uint64_t               first = FIRST;
+    const struct date            today = {2026, 4, 20};
+    struct defendant_case_status at;
     (void)state;
     assert_ok(read_party(moved, first, today, &at, NULL));
-    assert_int_equal(at.moved->when.s, 1776234600); /* 2026-04-15 14:30 in Beijing */
+    assert_int_equal(at.replaced_hearing->occurs_at.s,
+                     1776234600); /* 2026-04-15 14:30 in Beijing */
     assert_ok(read_party(second, first, today, &at, NULL));
-    assert_null(at.moved);
+    assert_null(at.replaced_hearing);
     assert_ok(read_party(ended, first, today, &at, NULL));
     assert_int_equal(at.entry->code, DOCKET_WITHDRAWN);
 }
@@ -248,13 +251,14 @@ static void a_moved_hearing_and_a_withdrawal_keep_their_days(void **state)
 
 static bool has_paper(const char *entries)
 {
-    DEFER(json_unref) json_t *status = status_of("accepted", entries);
-    struct served_suit        suit = {.places = FIRST};
-    assert_ok(court_status_decode(status, NULL, &suit.held.status));
-    assert_ok(party_status_on(&suit.held.status.course, (struct person_party_numbers){FIRST, 2},
-                              (struct date){2026, 5, 7}, &suit.standing));
-    const bool has = served_decision_has_paper(&suit);
-    court_status_fini(&suit.held.status);
+    DEFER(json_unref) json_t       *status = status_of("accepted", entries);
+    struct suit_served_on_defendant suit = {.participant_bits = FIRST};
+    assert_ok(court_status_decode(status, NULL, &suit.on_file.status));
+    assert_ok(defendant_case_status_on(&suit.on_file.status.progress,
+                                       (struct defendant_participant_numbers){FIRST, 2},
+                                       (struct date){2026, 5, 7}, &suit.party_status));
+    const bool has = served_decision_has_document(&suit);
+    court_status_fini(&suit.on_file.status);
     return has;
 }
 

@@ -1,13 +1,13 @@
 /* When a suit's deliveries begin and end. tests/e2e/test_deliveries.py has a court take them. */
-#include "app/litigation/filing/send_records.h"
+#include "app/litigation/filing/loan_record_delivery.h"
 
 #include "app/litigation/entering_fixture.h"
 #include "app/litigation/sued_fixture.h"
 #include "app/litigation/settings_shelf.h"
 #include "app/log_fixture.h"
 #include "app/record/intake_closed.h"
-#include "store/db/sql.h"
-#include "store/litigation/record_delivery.h"
+#include "store/db/sql_query_helpers.h"
+#include "store/litigation/court_record_delivery_progress.h"
 
 #define PENDING STATUS("accepted", "03-03", ENTRY("accepted", "03-04", ""))
 #define TAKES   "{'takes_records':true}"
@@ -32,7 +32,7 @@ static void office_fini(struct office *o)
 static void set_rules(const struct office *o, const char *quoted)
 {
     DEFER(court_sync_state_fini) struct court_sync_state feed = {0};
-    set_quoted(&feed.policy, quoted);
+    set_quoted(&feed.court_rules, quoted);
     assert_ok(db_begin(o->db));
     assert_ok(court_sync_state_set(o->db, &feed));
     assert_ok(db_commit(o->db));
@@ -54,27 +54,27 @@ static void open_office(void **state, struct office *o)
     fixture_log_init(&o->sued.loan.b->f, &o->log);
     fixture_open_pool(&o->sued.loan.b->f);
     assert_ok(settings_shelf_open(bank, o->db, NULL, &o->shelf));
-    assert_ok(
-        litigation_pool_new(&(struct litigation){.bank = bank, .shelf = o->shelf}, &o->pool, &why));
+    assert_ok(litigation_pool_new(
+        &(struct litigation_context){.bank = bank, .settings_store = o->shelf}, &o->pool, &why));
     while (!witness_clock_is_trusted(bank->clock)) (void)usleep(1000);
 }
 
 static void stop_sender(void *sender)
 {
-    ((struct record_sender *)sender)->court.client.is_ending = true;
+    ((struct loan_record_sender *)sender)->filing_sender.client.is_stopping = true;
 }
 
 /* Runs one pass, and interrupts it when a delivery has its tally. */
 static bool begins_delivery(const struct office *o)
 {
-    struct record_sender s = {
-        .court = {.bank = &o->sued.loan.b->f.bank, .db = o->db, .suits = o->pool},
+    struct loan_record_sender s = {
+        .filing_sender = {.bank = &o->sued.loan.b->f.bank, .db = o->db, .litigation_pool = o->pool},
         .ctx = &s,
-        .recorded = stop_sender};
+        .request_cosigning = stop_sender};
     bool              has_more;
-    const enum gz_err e = records_send(&s, &has_more);
-    assert_int_equal(e, s.court.client.is_ending ? GZ_BUSY : GZ_OK);
-    return s.court.client.is_ending;
+    const enum gz_err e = loan_records_send_next_batch(&s, &has_more);
+    assert_int_equal(e, s.filing_sender.client.is_stopping ? GZ_BUSY : GZ_OK);
+    return s.filing_sender.client.is_stopping;
 }
 
 static void run_sql(const struct office *o, const char *sql, int64_t value)
@@ -104,7 +104,8 @@ static void an_end_on_paper_stops_the_deliveries_until_it_is_revoked(void **stat
         assert_false(begins_delivery(&o));
         DEFER(json_unref)
         json_t *said = JSON_OBJECT_OF(PUT("record", o.desk.record), PUT("reason", "登记有误"));
-        assert_ok(desk_send(&o.desk, &o.desk.officer, revoke_event, said, (struct bytes){0}));
+        assert_ok(
+            desk_send(&o.desk, &o.desk.officer, revoke_manual_loan_event, said, (struct bytes){0}));
         assert_true(begins_delivery(&o));
     }
 }
@@ -123,7 +124,7 @@ static void a_suit_that_is_filed_again_is_delivered_again(void **state)
     assert_ok(db_begin(o.db));
     assert_ok(filing_get(o.db, BYTES_LIT("S"), &f));
     f.context.sent_s = now_s - 1800;
-    assert_ok(filing_set(o.db, &f));
+    assert_ok(filing_update(o.db, &f));
     assert_ok(db_commit(o.db));
     assert_true(begins_delivery(&o));
 }
@@ -145,7 +146,7 @@ static void a_bank_that_accepts_no_more_repayments_vouches_for_nothing(void **st
 {
     DEFER(office_fini) struct office o;
     open_office(state, &o);
-    intake_close_permanently();
+    stop_accepting_records_permanently();
     assert_false(begins_delivery(&o));
 }
 

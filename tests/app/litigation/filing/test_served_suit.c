@@ -1,10 +1,10 @@
 /* Which of a loan's suits a defendant sees, and in which text: never what the bank alone has. */
-#include "app/litigation/filing/served_suit.h"
+#include "app/litigation/filing/suit_served_on_defendant.h"
 
 #include "app/litigation/life_fixture.h"
 #include "app/litigation/suit/filing_encryption.h"
-#include "app/litigation/suit/suit_text.h"
-#include "store/people/account.h"
+#include "app/litigation/suit/suit_content_encryption.h"
+#include "store/people/user_account.h"
 
 #define ENTRY(code, day) "{'code':'" code "','at':'2025-" day "T10:00:00+08:00','party':2}"
 #define STATUS(state, entries)                                                                     \
@@ -39,11 +39,11 @@ static void draft_for(const struct sued_loan *x, struct suit *s, const char *tot
     s->drafted_by = x->officer;
     s->state = SUIT_APPROVED;
     s->version++;
-    s->sealed.n = 0;
-    assert_ok(suit_text_encrypt(x->bank, x->db, &(struct suit_text){.suit = text}, s));
+    s->encrypted_draft.n = 0;
+    assert_ok(suit_content_encrypt(x->bank, x->db, &(struct suit_stored_content){.suit = text}, s));
     assert_ok(db_begin(x->db));
     if (s->id != 0) assert_ok(suit_save_reviewed_version(x->db, s->id));
-    assert_ok(s->id == 0 ? suit_add(x->db, s) : suit_set(x->db, s));
+    assert_ok(s->id == 0 ? suit_add(x->db, s) : suit_update(x->db, s));
     assert_ok(db_commit(x->db));
 }
 
@@ -63,7 +63,7 @@ static void file_for(const struct sued_loan *x, const struct suit *s, const char
     struct filing f = {.matter_id = x->id,
                        .suit_id = s->id,
                        .filed_by = x->officer,
-                       .approved = s->content,
+                       .approved = s->content_hash,
                        .context.state = status[0] == 0 ? FILING_SENT : FILING_FILED};
     (void)snprintf(f.reference, sizeof f.reference, "F%u", ++filed);
     (void)snprintf(f.kind, sizeof f.kind, "%s", kind);
@@ -78,14 +78,15 @@ static void file_for(const struct sued_loan *x, const struct suit *s, const char
 /* Reference, stage, claim, how many amendments, and the stage of an earlier suit. */
 static void assert_seen(const struct sued_loan *x, const char *expected)
 {
-    DEFER(served_suit_fini) struct served_suit s = {0};
-    const struct served_person who = {.id_number = BYTES_LIT(LIN), .today = {2025, 12, 1}};
-    char                       text[256];
-    assert_ok(served_suit_find(x->bank, x->db, x->id, &who, &s));
-    (void)snprintf(text, sizeof text, "%s %s %s %zu %s", s.reference,
-                   party_stage_name(s.standing.stage), json_member_str(s.news, "total"),
-                   json_array_size(json_object_get(s.news, "amendments")),
-                   s.earlier_served_on.year == 0 ? "-" : party_stage_name(s.earlier_stage));
+    DEFER(suit_served_on_defendant_fini) struct suit_served_on_defendant s = {0};
+    const struct person_viewing_suit who = {.id_number = BYTES_LIT(LIN), .today = {2025, 12, 1}};
+    char                             text[256];
+    assert_ok(find_suit_served_on_defendant(x->bank, x->db, x->id, &who, &s));
+    (void)snprintf(
+        text, sizeof text, "%s %s %s %zu %s", s.reference,
+        defendant_case_stage_name(s.party_status.stage), json_member_str(s.case_updates, "total"),
+        json_array_size(json_object_get(s.case_updates, "amendments")),
+        s.earlier_served_on.year == 0 ? "-" : defendant_case_stage_name(s.earlier_stage));
     assert_string_equal(text, expected);
 }
 
@@ -128,21 +129,21 @@ static void who_is_joined_sees_the_suit_from_his_own_service(void **state)
     "{'participants':[{'role':'plaintiff'},{'role':'defendant','id_number':'" LIN "'},"            \
     "{'role':'defendant','name':'周建','id_number':'" ZHOU "'}]}"
 #define SERVED_ON_JOINED "{'code':'served','at':'2025-11-28T10:00:00+08:00','party':3}"
-    const struct sued_loan                     x = open_loan(state);
-    const struct served_person                 who = {BYTES_LIT(ZHOU), .today = {2025, 12, 1},
-                                                      .sued_as = "guarantor"};
-    DEFER(served_suit_fini) struct served_suit seen = {0};
+    const struct sued_loan           x = open_loan(state);
+    const struct person_viewing_suit who = {BYTES_LIT(ZHOU), .today = {2025, 12, 1},
+                                            .defendant_role = "guarantor"};
+    DEFER(suit_served_on_defendant_fini) struct suit_served_on_defendant seen = {0};
     DEFER(suit_fini) struct suit unserved = {.reference = "A"}, served = {.reference = "B"};
     draft_for(&x, &unserved, "100.00");
     file_for(&x, &unserved, "first_instance", LINE, STATUS("accepted", ENTRY("served", "03-10")));
     file_for(&x, &unserved, "amendment", JOINING, STATUS("accepted", ""));
-    assert_int_equal(served_suit_find(x.bank, x.db, x.id, &who, &seen), GZ_MISSING);
+    assert_int_equal(find_suit_served_on_defendant(x.bank, x.db, x.id, &who, &seen), GZ_MISSING);
     draft_for(&x, &served, "100.00");
     file_for(&x, &served, "first_instance", LINE, STATUS("accepted", SERVED_ON_JOINED));
     file_for(&x, &served, "amendment", JOINING, STATUS("accepted", ""));
-    assert_ok(served_suit_find(x.bank, x.db, x.id, &who, &seen));
+    assert_ok(find_suit_served_on_defendant(x.bank, x.db, x.id, &who, &seen));
     assert_string_equal(seen.reference, "B");
-    assert_true(seen.standing.may_answer);
+    assert_true(seen.party_status.may_answer);
 }
 
 int main(int argc, char **argv)

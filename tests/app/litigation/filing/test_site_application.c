@@ -22,9 +22,9 @@ static json_t *load_suit(const char *name)
 
 static enum gz_err make_application(const json_t *suit, json_t **out, struct buf *why)
 {
-    DEFER(suit_close) struct opened_suit *s = NULL;
-    char                                 *text = json_dumps(suit, JSON_COMPACT);
-    const enum gz_err                     read = suit_open(bytes_str(text), &s);
+    DEFER(parsed_suit_free) struct parsed_suit *s = NULL;
+    char                                       *text = json_dumps(suit, JSON_COMPACT);
+    const enum gz_err                           read = suit_parse(bytes_str(text), &s);
     assert_ok(read);
     const enum gz_err e = website_form_values_make(s, out, why);
     free(text);

@@ -1,13 +1,13 @@
 /* Signed exhibits reach a site byte for byte, however few files it takes; or it is told that they
  * cannot. */
-#include "app/litigation/filing/website_exhibits.h"
+#include "app/litigation/filing/pack_exhibits_for_website.h"
 
 #include <qpdf/qpdf-c.h>
 #include <stdio.h>
 #include <stdlib.h>
 
 #include "check.h"
-#include "document/pdf_pages.h"
+#include "document/pdf_page_count.h"
 #include "document/pdf_surface.h"
 
 enum { MB = 1024 * 1024 };

@@ -1,12 +1,12 @@
 /* What a robot tells of a suit that it has handed in on a court's site. */
-#include "app/litigation/filing/website_robot_update.h"
+#include "app/litigation/filing/apply_website_robot_report.h"
 
-#include "app/litigation/filing/filing_label.h"
+#include "app/litigation/filing/filing_state_label.h"
 #include "host/json_ref.h"
 #include "never_says.h"
 #include "store/litigation/filing_todo.h"
-#include "store/litigation/suit.h"
-#include "store/people/account.h"
+#include "store/litigation/suit_table.h"
+#include "store/people/user_account.h"
 #include "store/store_fixture.h"
 
 /* A suit that a robot has done its task for. */
@@ -25,7 +25,7 @@ static void add_filed(struct filing *f, struct robot_task *t, struct website_fil
     assert_ok(buf_add_str(&f->sealed, "sealed"));
     assert_ok(filing_add(db, f));
     assert_ok(robot_task_add(db, t));
-    *site = (struct website_filing_row){.filing_id = f->id, .system = "网站", .task_id = t->id};
+    *site = (struct website_filing_row){.filing_id = f->id, .website = "网站", .task_id = t->id};
     assert_ok(website_filing_put(db, site));
 }
 
@@ -47,7 +47,7 @@ static const char *tells(const char *once, const char *todo, const char *others)
     DEFER(filing_fini)
     struct filing f = {.reference = "S", .kind = "first_instance", .context.state = FILING_SENT};
     DEFER(robot_task_fini)
-    struct robot_task t = {.flow = "court-filing", .state = ROBOT_DONE};
+    struct robot_task t = {.script_name = "court-filing", .state = ROBOT_DONE};
     DEFER(json_unref)
     json_t *said = json_pack("{s:{s:{s:s}}}", "result", "values", "收件编号", "A1");
     DEFER(buf_fini) struct buf told = {0}, known = {0};
@@ -56,11 +56,11 @@ static const char *tells(const char *once, const char *todo, const char *others)
     assert_int_equal(json_object_set_new(json_object_get(said, "result"), "once", list), 0);
     assert_ok(db_begin(db));
     add_filed(&f, &t, &site);
-    const struct website_robot_update news = {&t, said, {1800000000, 0}, 1000};
-    assert_ok(website_robot_update_apply(db, &news, &site));
-    assert_string_equal(site.receipt, "A1");
+    const struct website_robot_task_report news = {&t, said, {1800000000, 0}, 1000};
+    assert_ok(website_robot_report_apply(db, &news, &site));
+    assert_string_equal(site.receipt_number, "A1");
     assert_ok(filing_todo_list(db, f.id, join_todo, &told));
-    assert_ok(website_filing_list_duplicates(db, BYTES_LIT("网站"), join_receipt, &known));
+    assert_ok(website_filing_list_duplicate_receipts(db, BYTES_LIT("网站"), join_receipt, &known));
     assert_ok(buf_add_byte(&told, 0));
     assert_ok(buf_add_byte(&known, 0));
     DEFER(filing_fini) struct filing stored = {0};

@@ -1,11 +1,11 @@
 /* From what the bank has stored of its filings to the courts' part of a loan's history. */
-#include "app/litigation/history/docket_events.h"
+#include "app/litigation/history/docket_to_history_events.h"
 
 #include <stdlib.h>
 
 #include "app/litigation/history_fixture.h"
 #include "app/litigation/sued_fixture.h"
-#include "app/litigation/draft/earlier_suits.h"
+#include "app/litigation/draft/earlier_suits_in_complaint.h"
 #include "app/litigation/history/loan_history.h"
 
 #define FILED_BOTH "filed 2025-03-03 S [" LIN "," ZHOU "] [JJ-1] "
@@ -18,9 +18,9 @@ static struct sued draft_suit(void **state)
 
 static struct loan_history *read_life(const struct sued *x)
 {
-    DEFER(json_unref) json_t *settings = json_object();
-    const struct litigation   l = {
-          .bank = &x->loan.b->f.bank, .db = x->loan.b->f.db, .settings = settings};
+    DEFER(json_unref) json_t       *settings = json_object();
+    const struct litigation_context l = {
+        .bank = &x->loan.b->f.bank, .db = x->loan.b->f.db, .settings = settings};
     struct loan_history *history = NULL;
     assert_ok(loan_history_read(&l, x->suit.matter_id, day_of_text("2025-12-01"), &history));
     return history;
@@ -52,7 +52,7 @@ static void assert_events(const struct sued *x, const char *expected)
 static bool is_end_unknown(const struct sued *x)
 {
     DEFER(loan_history_free) struct loan_history *history = read_life(x);
-    return loan_history_suit(history, "S")->is_end_unknown;
+    return loan_history_suit_by_reference(history, "S")->is_end_unknown;
 }
 
 static void nothing_counts_before_the_court_has_it(void **state)
@@ -99,7 +99,7 @@ static void a_suit_on_a_site_counts_like_any_other(void **state)
     assert_events(&x, FILED_BOTH "[一号楼 101 室];supplement_due 2025-03-04 S 2025-03-11;"
                                  "supplemented 2025-03-06 S;");
     DEFER(loan_history_free) struct loan_history *history = read_life(&x);
-    assert_string_equal(loan_history_suit(history, "S")->court, "云汀区人民法院");
+    assert_string_equal(loan_history_suit_by_reference(history, "S")->court, "云汀区人民法院");
 }
 
 static void what_a_court_has_lost_runs_on_and_counts_once(void **state)

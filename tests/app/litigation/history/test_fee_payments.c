@@ -1,13 +1,13 @@
 /* A voucher ends the request to pay a fee, and only the court ends its deadline. */
-#include "app/litigation/history/fee_payments.h"
+#include "app/litigation/history/court_fee_payments.h"
 
-#include "app/litigation/lists/fee_status.h"
+#include "app/litigation/lists/court_fee_status.h"
 #include "app/litigation/entering_fixture.h"
 #include "app/litigation/history_fixture.h"
 
 /* The court asks for `asked` now, and asked for 90.00 when accounting paid on 5 March. */
-static struct fee_status standing_after_voucher(const char *asked, const char *credited,
-                                                const char *later_events)
+static struct court_fee_status standing_after_voucher(const char *asked, const char *credited,
+                                                      const char *later_events)
 {
     char text[512];
     (void)snprintf(text, sizeof text,
@@ -17,10 +17,11 @@ static struct fee_status standing_after_voucher(const char *asked, const char *c
                    asked, credited, later_events);
     DEFER(loan_history_free) struct loan_history  *h = history_of_quoted(text);
     DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
-    const struct fee_payment paid = {{2026, 3, 5}, "记-1", .asked = {true, money_of_fen(9000)}};
-    assert_false(fee_payment_apply(h, &paid, h->suits.all));
-    assert_ok(deadline_rows_of(h, (struct date){2026, 3, 6}, NULL, &rows));
-    return fee_status_of(h, h->suits.all, &rows);
+    const struct entered_court_fee_payment         paid = {
+                {2026, 3, 5}, "记-1", .fee_charged = {true, money_of_fen(9000)}};
+    assert_false(fee_payment_apply_to_suit(h, &paid, h->suits.all));
+    assert_ok(deadline_rows_calculate(h, (struct date){2026, 3, 6}, NULL, &rows));
+    return court_fee_status_of_suit(h, h->suits.all, &rows);
 }
 
 static void nothing_that_is_on_its_way_is_asked_for_again(void **state)
@@ -35,27 +36,28 @@ static void nothing_that_is_on_its_way_is_asked_for_again(void **state)
                  {"45.00", "0.00", 0, 4500}};
     (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
-        const struct fee_status fee = standing_after_voucher(cases[i].asked, cases[i].credited, "");
-        assert_int_equal(fee.open, cases[i].open);
-        assert_int_equal(fee.sent.amount, cases[i].sent);
-        assert_int_equal(fee.asked_on.year != 0, cases[i].open > 0);
+        const struct court_fee_status fee =
+            standing_after_voucher(cases[i].asked, cases[i].credited, "");
+        assert_int_equal(fee.unpaid, cases[i].open);
+        assert_int_equal(fee.unconfirmed_payment.amount, cases[i].sent);
+        assert_int_equal(fee.notice_on.year != 0, cases[i].open > 0);
         assert_int_equal(fee.pay_by.day, 11);
     }
-    const struct fee_status confirmed = standing_after_voucher(
+    const struct court_fee_status confirmed = standing_after_voucher(
         "90.00", "90.00", ",{'event':'fee_paid','on':'2026-03-04','suit':'S'}");
-    assert_int_equal(confirmed.pay_by.year + confirmed.sent.on.year, 0);
+    assert_int_equal(confirmed.pay_by.year + confirmed.unconfirmed_payment.on.year, 0);
 }
 
 static void a_suit_that_is_taken_up_again_asks_for_no_second_payment(void **state)
 {
     (void)state;
-    const struct fee_status fee =
+    const struct court_fee_status fee =
         standing_after_voucher("90.00", "0.00",
                                ",{'event':'deemed_withdrawn','on':'2026-03-05','suit':'S'},"
                                "{'event':'accepted','on':'2026-03-06','suit':'S'},"
                                "{'event':'fee_due','on':'2026-03-06','suit':'S'}");
-    assert_int_equal(fee.asked_on.year, 0);
-    assert_int_equal(fee.sent.amount, 9000);
+    assert_int_equal(fee.notice_on.year, 0);
+    assert_int_equal(fee.unconfirmed_payment.amount, 9000);
 }
 
 static void assert_fee_row(const struct desk *d, const char *words)
@@ -136,33 +138,35 @@ static void every_refundable_fee_has_its_cause_day_and_sum(void **state)
             cases[i][0], cases[i][1]);
         DEFER(loan_history_free) struct loan_history  *h = history_of_quoted(text);
         DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
-        assert_ok(deadline_rows_of(h, (struct date){2026, 4, 3}, NULL, &rows));
-        const struct fee_status fee = fee_status_of(h, h->suits.all, &rows);
+        assert_ok(deadline_rows_calculate(h, (struct date){2026, 4, 3}, NULL, &rows));
+        const struct court_fee_status fee = court_fee_status_of_suit(h, h->suits.all, &rows);
         if (fee.refund_by.year != 0)
-            (void)snprintf(said, sizeof said, "%s %02d-%02d %lld", refund_wording[fee.cause].name,
-                           fee.refund_from.month, fee.refund_from.day,
-                           (long long)fee_expected_refund(&fee, 10000000));
+            (void)snprintf(said, sizeof said, "%s %02d-%02d %lld",
+                           refund_wording[fee.cause].api_name, fee.refund_from.month,
+                           fee.refund_from.day,
+                           (long long)court_fee_expected_refund(&fee, 10000000));
         if (strcmp(said, cases[i][2]) != 0) fail_msg("case %zu: %s", i, said);
     }
 }
 
 static void a_judgment_refunds_what_the_defendants_do_not_pay_to_the_bank(void **state)
 {
-    struct fee_status fee = {.cause = REFUND_JUDGMENT, .due = 230000};
+    struct court_fee_status fee = {.cause = REFUND_JUDGMENT, .paid_toward_fee = 230000};
     (void)state;
-    assert_int_equal(fee_expected_refund(&fee, 10000000), 230000);
-    assert_int_equal(fee_refund_after_loss(&fee, 10000000), -1);
-    fee.is_simple = true;
-    assert_int_equal(fee_refund_after_loss(&fee, 10000000), 115000);
-    fee.kept = 230000;
-    assert_int_equal(fee_expected_refund(&fee, 10000000), 0);
+    assert_int_equal(court_fee_expected_refund(&fee, 10000000), 230000);
+    assert_int_equal(court_fee_refund_for_lost_suit(&fee, 10000000), -1);
+    fee.is_simplified_procedure = true;
+    assert_int_equal(court_fee_refund_for_lost_suit(&fee, 10000000), 115000);
+    fee.unrefunded = 230000;
+    assert_int_equal(court_fee_expected_refund(&fee, 10000000), 0);
 }
 
 static int64_t open_surplus(const struct desk *d)
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines days = desk_read(d);
-    const struct fee_status fee = fee_status_of(days.history, days.history->suits.all, &days.rows);
-    return fee.refund_by.year == 0 ? 0 : fee_expected_refund(&fee, -1);
+    const struct court_fee_status                    fee =
+        court_fee_status_of_suit(days.history, days.history->suits.all, &days.rows);
+    return fee.refund_by.year == 0 ? 0 : court_fee_expected_refund(&fee, -1);
 }
 
 static void a_second_payment_is_entered_with_its_sum(void **state)

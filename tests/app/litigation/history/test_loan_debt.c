@@ -17,8 +17,8 @@
 static const struct date today = {2025, 6, 11};
 
 /* The history goes through the cache's form once more, which must lose nothing that counts. */
-static struct loan_debt debt_of(const char *suit, const char *events, struct debt_scope scope,
-                                struct date day)
+static struct loan_debt debt_of(const char *suit, const char *events,
+                                struct debt_suit_and_party_filter scope, struct date day)
 {
     DEFER(loan_history_free) struct loan_history *h = NULL;
     struct loan_debt                              debt;
@@ -33,17 +33,17 @@ static struct loan_debt debt_of(const char *suit, const char *events, struct deb
         suit, events);
     DEFER(json_unref) json_t *kept = json_of_history(history_of_quoted(text));
     assert_ok(loan_history_decode(kept, &h));
-    assert_ok(loan_debt_on(h, scope, day, &debt));
+    assert_ok(loan_debt_on_day(h, scope, day, &debt));
     return debt;
 }
 
 static void each_note_is_owed_by_its_contract_or_its_judgment(void **state)
 {
     static const struct {
-        const char       *suit, *events;
-        struct debt_scope scope;
-        enum debt_basis   basis;
-        int64_t           total;
+        const char                       *suit, *events;
+        struct debt_suit_and_party_filter scope;
+        enum debt_basis                   basis;
+        int64_t                           total;
     } rows[] = {
         {"", "", {0}, DEBT_CONTRACT, 125000},
         {"", "", {"S", NULL}, DEBT_CONTRACT, 105000},
@@ -85,15 +85,18 @@ static void each_note_is_owed_by_its_contract_or_its_judgment(void **state)
 
 static void sales_write_offs_and_estimates_are_marked(void **state)
 {
-    const struct loan_debt whole = debt_of("", "", (struct debt_scope){0}, today);
-    const struct loan_debt sued = debt_of("", "", (struct debt_scope){.suit = "S"}, today);
-    const struct date      later = {2025, 6, 12};
+    const struct loan_debt whole = debt_of("", "", (struct debt_suit_and_party_filter){0}, today);
+    const struct loan_debt sued =
+        debt_of("", "", (struct debt_suit_and_party_filter){.suit = "S"}, today);
+    const struct date later = {2025, 6, 12};
     (void)state;
     assert_true(whole.is_sold && whole.is_written_off && !whole.is_estimate);
     assert_true(!sued.is_sold && sued.is_written_off);
-    assert_true(debt_of("", "", (struct debt_scope){0}, later).is_estimate);
-    assert_true(debt_of("", "", (struct debt_scope){.party = "G"}, today).is_estimate);
-    assert_false(debt_of(JUDGED, DECIDED, (struct debt_scope){.suit = "S"}, later).is_estimate);
+    assert_true(debt_of("", "", (struct debt_suit_and_party_filter){0}, later).is_estimate);
+    assert_true(
+        debt_of("", "", (struct debt_suit_and_party_filter){.party = "G"}, today).is_estimate);
+    assert_false(debt_of(JUDGED, DECIDED, (struct debt_suit_and_party_filter){.suit = "S"}, later)
+                     .is_estimate);
 }
 
 /* G is liable for 300.00 of the principal of 900.00, and for the interest on that. */
@@ -117,8 +120,9 @@ static void a_limit_on_principal_bears_its_own_interest(void **state)
                        "'rate':'36','liable':[{'key':'G','part':'joint','max_principal':'300.00'}]"
                        "}],'came_in':[%s]}",
                        rows[i].came_in);
-        const struct loan_debt d = debt_of(suit, DECIDED, (struct debt_scope){"S", "G"}, today);
-        if (d.sums.left[OWED_PRINCIPAL] != rows[i].principal || d.sums.total != rows[i].total)
+        const struct loan_debt d =
+            debt_of(suit, DECIDED, (struct debt_suit_and_party_filter){"S", "G"}, today);
+        if (d.sums.balances[OWED_PRINCIPAL] != rows[i].principal || d.sums.total != rows[i].total)
             fail_msg("row %zu: total %lld", i, (long long)d.sums.total);
         assert_true(d.is_estimate);
     }
@@ -133,9 +137,9 @@ static void one_estimated_judgment_makes_the_whole_debt_an_estimate(void **state
                 "'T':{" JUDGED,
                 DECIDED EVENT("filed", "03-04", "'suit':'T','parties':['B'],'notes':['N']")
                     EVENT("decided", "06-01", "'suit':'T'"),
-                (struct debt_scope){0}, (struct date){2080, 1, 1});
+                (struct debt_suit_and_party_filter){0}, (struct date){2080, 1, 1});
     (void)state;
-    assert_int_equal(d.sums.left[OWED_PRINCIPAL], 170000);
+    assert_int_equal(d.sums.balances[OWED_PRINCIPAL], 170000);
     assert_true(d.is_estimate);
 }
 

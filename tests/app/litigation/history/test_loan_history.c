@@ -4,15 +4,15 @@
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history_fixture.h"
 #include "app/litigation/life_fixture.h"
-#include "app/litigation/suit/suit_corrections.h"
+#include "app/litigation/suit/suit_manual_edits.h"
 
 #define LENT "lent 2024-03-01 JJ-1 2024-06-03;"
 
 static struct loan_history *read_life(struct test_loan x, const char *today, const char *settings)
 {
-    DEFER(json_unref) json_t *set = json_of_quoted(settings);
-    const struct litigation   l = {.bank = &x.b->f.bank, .db = x.b->f.db, .settings = set};
-    struct loan_history      *history = NULL;
+    DEFER(json_unref) json_t       *set = json_of_quoted(settings);
+    const struct litigation_context l = {.bank = &x.b->f.bank, .db = x.b->f.db, .settings = set};
+    struct loan_history            *history = NULL;
     assert_ok(loan_history_read(&l, id_of_loan(x), day_of_text(today), &history));
     return history;
 }
@@ -70,8 +70,8 @@ static void a_due_day_is_missed_once_it_is_over(void **state)
     DEFER(loan_history_free) struct loan_history *before = NULL, *after = NULL;
     assert_ok(loan_history_decode(early, &before));
     assert_ok(loan_history_decode(late, &after));
-    assert_int_equal(money_fen(debt_total(before, NULL, before->day).sum), 0);
-    assert_int_equal(money_fen(debt_total(after, NULL, after->day).sum), 10095514);
+    assert_int_equal(money_fen(debt_total_owed_on_day(before, NULL, before->day).sum), 0);
+    assert_int_equal(money_fen(debt_total_owed_on_day(after, NULL, after->day).sum), 10095514);
     assert_string_equal(json_member_str(late, "borrower"), "林晓岚");
     assert_events(x, "2024-06-03", LENT);
     assert_events(x, "2024-06-04", LENT "missed 2024-06-03 JJ-1;");
@@ -181,7 +181,7 @@ static void things_stay_when_a_suit_leaves_them_out(void **state)
     assert_ok(db_begin(x.b->f.db));
     assert_ok(account_add(x.b->f.db, &by));
     assert_ok(db_commit(x.b->f.db));
-    assert_ok(suit_corrections_add(&x.b->f.bank, x.b->f.db, &f, &by, clock_now(), mending));
+    assert_ok(suit_manual_edits_add(&x.b->f.bank, x.b->f.db, &f, &by, clock_now(), mending));
     assert_events(x, "2024-04-01",
                   "mortgage 2024-03-01 厂房;mortgage 2024-03-01 股权;"
                   "mortgage 2024-03-01 周建提供的抵押物;" LENT);
@@ -192,14 +192,14 @@ static void a_long_name_makes_a_key_of_its_own(void **state)
     (void)state;
 #define TEN "一二三四五六七八九十"
     DEFER(json_unref)
-    json_t *a =
-        json_string(history_key_of_name(BYTES_LIT(TEN TEN TEN TEN TEN TEN "一二三四甲")).text);
+    json_t *a = json_string(
+        history_lookup_key_from_name(BYTES_LIT(TEN TEN TEN TEN TEN TEN "一二三四甲")).text);
     DEFER(json_unref)
-    json_t *b =
-        json_string(history_key_of_name(BYTES_LIT(TEN TEN TEN TEN TEN TEN "一二三四乙")).text);
+    json_t *b = json_string(
+        history_lookup_key_from_name(BYTES_LIT(TEN TEN TEN TEN TEN TEN "一二三四乙")).text);
     DEFER(json_unref)
-    json_t *whole =
-        json_string(history_key_of_name(BYTES_LIT(TEN TEN TEN TEN TEN TEN "一二三四")).text);
+    json_t *whole = json_string(
+        history_lookup_key_from_name(BYTES_LIT(TEN TEN TEN TEN TEN TEN "一二三四")).text);
     assert_false(json_equal(a, b));
     assert_int_equal(json_string_length(a), 55 * 3 + 9);
     assert_int_equal(json_string_length(whole), 64 * 3);
@@ -230,7 +230,7 @@ static void a_loan_too_large_for_a_claim_has_its_events(void **state)
     }
     DEFER(loan_history_free) struct loan_history *history = read_life(x, "2024-07-01", "{}");
     assert_int_equal(history->events.n, 2 * (LOAN_NOTES_MAX + 1));
-    assert_int_equal(money_fen(debt_total(history, NULL, history->day).sum), 0);
+    assert_int_equal(money_fen(debt_total_owed_on_day(history, NULL, history->day).sum), 0);
 }
 
 int main(int argc, char **argv)

@@ -1,9 +1,9 @@
 /* Which events a receipt and a docket give, also where entries are old, odd or wrong. */
-#include "litigation/docket_events.h"
+#include "litigation/docket_to_loan_events.h"
 
 #include <stdlib.h>
 
-#include "app/litigation/history/docket_events.h"
+#include "app/litigation/history/docket_to_history_events.h"
 #include "app/litigation/history_fixture.h"
 #include "check.h"
 #include "held_fixture.h"
@@ -22,7 +22,7 @@
 #define JUDGMENT ENTRY("decision", "05-06", ",'result':'judgment'")
 
 static struct loan_history *course_of(const char *rolls, const char *status, const char *entries,
-                                      enum docket_viewpoint reader)
+                                      enum deadline_viewpoint reader)
 {
     char                 text[4096];
     struct loan_history *course = loan_history_new();
@@ -30,17 +30,17 @@ static struct loan_history *course_of(const char *rolls, const char *status, con
                    "{'reference':'S','received_at':'2026-03-01T16:30:00Z','rolls':[%s],"
                    "'status':{%s,'docket':[%s{'code':'notice'}]}}",
                    rolls, status, entries);
-    DEFER(json_unref) json_t                    *held = json_quoted(text);
-    DEFER(suit_on_file_fini) struct suit_on_file suit = {0};
+    DEFER(json_unref) json_t                      *held = json_quoted(text);
+    DEFER(suit_as_filed_fini) struct suit_as_filed suit = {0};
     assert_ok(held_of_json(held, &suit));
-    assert_ok(docket_events_add_one_suit(&suit, reader, course));
+    assert_ok(docket_events_add_for_suit(&suit, reader, course));
     return course;
 }
 
 /* Each event behind `filed` as its values without the suit and the year: "served 03-09 A". */
 static const char *events_told(struct loan_history *history)
 {
-    const int   unread = (int)loan_history_suit(history, "S")->course.unread;
+    const int   unread = (int)loan_history_suit_by_reference(history, "S")->course.unread;
     json_t     *course = json_of_history(history);
     static char text[2048];
     json_t     *event, *value;
@@ -199,8 +199,8 @@ static void a_request_without_a_day_is_marked_while_it_is_open(void **state)
     DEFER(loan_history_free)
     struct loan_history *met =
         course_of(TWO, "'state':'received'", ASKED ENTRY("received", "03-04", ""), 0);
-    assert_int_not_equal(loan_history_suit(open, "S")->course.assumed_until.year, 0);
-    assert_int_equal(loan_history_suit(met, "S")->course.assumed_until.year, 0);
+    assert_int_not_equal(loan_history_suit_by_reference(open, "S")->course.assumed_until.year, 0);
+    assert_int_equal(loan_history_suit_by_reference(met, "S")->course.assumed_until.year, 0);
     /* A site goes on saying 待补正 for a while after it has taken the supplement. */
     GIVES("'state':'supplement_due'", ASKED ENTRY("received", "03-04", ""),
           "supplement_due 03-03 03-10; supplemented 03-04");
@@ -226,10 +226,10 @@ static const char *unserved_told(const char *entries)
     static char text[256];
     DEFER(loan_history_free)
     struct loan_history         *course = course_of(TWO, "'state':'accepted'", entries, 0);
-    const struct docket_summary *facts = &loan_history_suit(course, "S")->course;
-    int n = snprintf(text, sizeof text, "%s", day_text(facts->unserved_on).text);
+    const struct docket_summary *facts = &loan_history_suit_by_reference(course, "S")->course;
+    int n = snprintf(text, sizeof text, "%s", iso_date_text_of(facts->unserved_on).text);
     POOL_EACH(party, facts->unserved)
-        n += snprintf(text + n, sizeof text - (size_t)n, " (%s)", party->key);
+        n += snprintf(text + n, sizeof text - (size_t)n, " (%s)", party->party_id);
     return text;
 }
 #define FAILED(day, more)          ENTRY("service_failed", day, more)

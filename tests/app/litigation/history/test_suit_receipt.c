@@ -1,8 +1,8 @@
 /* From repayments and entered money to the receipts of a loan's suits. The note of 100,000.00 bears
  * 10.00 of interest a day, of which 940.00 were due on 3 June 2024. */
-#include "app/litigation/history/suit_receipt.h"
+#include "app/litigation/history/suit_recovered_payment.h"
 
-#include "app/litigation/history/history_json.h"
+#include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/judged_fixture.h"
 
 /* Each receipt is a line "suit day principal interest costs excess unsplit", in fen. The history
@@ -16,18 +16,18 @@ static void assert_receipts(struct judged_desk *d, const char *expected)
     assert_ok(loan_history_decode(kept, &h));
     POOL_EACH(suit, h->suits)
         POOL_EACH(r, suit->receipts)
-            (void)snprintf(text + strlen(text), sizeof text - strlen(text),
-                           "%s %s %lld %lld %lld %lld %lld\n", suit->reference,
-                           day_text(r->on).text + strlen("2025-"), (long long)r->parts.principal,
-                           (long long)r->parts.interest, (long long)r->parts.costs,
-                           (long long)r->parts.excess, (long long)r->parts.unsplit);
+            (void)snprintf(
+                text + strlen(text), sizeof text - strlen(text), "%s %s %lld %lld %lld %lld %lld\n",
+                suit->reference, iso_date_text_of(r->on).text + strlen("2025-"),
+                (long long)r->parts.principal, (long long)r->parts.interest,
+                (long long)r->parts.costs, (long long)r->parts.excess, (long long)r->parts.unsplit);
     assert_string_equal(text, expected);
 }
 
 static void add_second_suit(const struct judged_desk *d, const char *status)
 {
-    const struct litigation   l = litigation_of(d);
-    DEFER(json_unref) json_t *text = json_of_quoted(SUIT);
+    const struct litigation_context l = litigation_of(d);
+    DEFER(json_unref) json_t       *text = json_of_quoted(SUIT);
     DEFER(sued_fini)
     struct sued x = {d->sued.loan,
                      {.reference = "T",
@@ -35,7 +35,8 @@ static void add_second_suit(const struct judged_desk *d, const char *status)
                       .version = 1,
                       .matter_id = d->sued.suit.matter_id,
                       .drafted_by = d->sued.suit.drafted_by}};
-    assert_ok(suit_text_encrypt(l.bank, l.db, &(struct suit_text){.suit = text}, &x.suit));
+    assert_ok(
+        suit_content_encrypt(l.bank, l.db, &(struct suit_stored_content){.suit = text}, &x.suit));
     assert_ok(db_begin(l.db));
     assert_ok(suit_add(l.db, &x.suit));
     assert_ok(db_commit(l.db));
@@ -71,14 +72,14 @@ static void a_waiver_is_no_cash_and_keeps_its_own_share(void **state)
 static void under_a_judgment_money_counts_once_and_pays_costs_first(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-08-20", DOCKET(JUDGED));
-    take_step(&d, enter_received_transfer,
+    take_step(&d, enter_received_enforcement_money,
               "{'on':'2025-07-31','amount':'50000','way':'法院执行款'}");
     assert_receipts(&d, "S 07-31 0 0 0 0 5000000\n");
     take_step(&d, enter_judgment, "{'runs':'不再计息','days':'1200'}");
     record_repayment(d.sued.loan, "2025-08-04", "44000.00", "540.00", "");
     assert_receipts(&d, "S 07-31 3956000 498000 546000 0 0\n");
     record_repayment(d.sued.loan, "2025-04-01", "1000.00", "0.00", "");
-    take_step(&d, enter_received_transfer,
+    take_step(&d, enter_received_enforcement_money,
               "{'on':'2025-08-20','amount':'60000','way':'法院执行款'}");
     assert_receipts(&d, "S 07-31 4056000 498000 446000 0 0\nS 08-20 5944000 0 0 56000 0\n"
                         "S 04-01 0 0 100000 0 0\n");
@@ -91,7 +92,7 @@ static void seized_money_is_applied_first_and_dated_when_it_arrives(void **state
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-08-20", DOCKET(JUDGED));
     take_step(&d, enter_judgment, "{'runs':'不再计息','days':'1200'}");
     record_repayment(d.sued.loan, "2025-07-01", "1000.00", "0.00", ",'channel':'手机银行'");
-    take_step(&d, enter_received_transfer,
+    take_step(&d, enter_received_enforcement_money,
               "{'on':'2025-08-01','seized_on':'2025-06-20','amount':'5460','way':'法院执行款'}");
     assert_receipts(&d, "S 08-01 0 0 546000 0 0\nS 07-01 0 100000 0 0 0\n");
 }
@@ -99,8 +100,9 @@ static void seized_money_is_applied_first_and_dated_when_it_arrives(void **state
 static void entered_money_stays_when_the_judgment_is_gone(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-08-20", DOCKET(JUDGED));
-    take_step(&d, enter_judgment_in_full, "{}");
-    take_step(&d, enter_received_transfer, "{'on':'2025-07-31','amount':'800','way':'法院执行款'}");
+    take_step(&d, enter_judgment_granting_full_claim, "{}");
+    take_step(&d, enter_received_enforcement_money,
+              "{'on':'2025-07-31','amount':'800','way':'法院执行款'}");
     record_repayment(d.sued.loan, "2025-08-04", "500.00", "0.00", "");
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(ACCEPTED));
     assert_receipts(&d, "S 07-31 0 50000 0 0 30000\n");

@@ -4,17 +4,17 @@
 #pragma once
 #include <libgen.h>
 
-#include "app/litigation/filing/filing_store.h"
+#include "app/litigation/filing/filing_encryption.h"
 #include "app/litigation/life_fixture.h"
-#include "app/litigation/motion/motion_kind.h"
-#include "app/litigation/draft/link_evidence.h"
+#include "app/litigation/motion/motion_kind_dispatch.h"
+#include "app/litigation/draft/select_suit_evidence.h"
 #include "app/litigation/history/loan_history.h"
-#include "app/litigation/suit/suit_corrections.h"
-#include "app/litigation/draft/screen_loan.h"
-#include "app/litigation/suit/suit_evidence.h"
-#include "app/litigation/suit/suit_text.h"
+#include "app/litigation/suit/suit_manual_edits.h"
+#include "app/litigation/draft/screen_loan_for_suit.h"
+#include "app/litigation/suit/suit_evidence_list.h"
+#include "app/litigation/suit/suit_content_encryption.h"
 #include "app/record/publish_outbox.h"
-#include "document/pdf_pages.h"
+#include "document/pdf_page_count.h"
 #include "document/pdf_read.h"
 #include "host/json_path.h"
 #include "ledger/genesis.h"
@@ -35,17 +35,17 @@ static struct fonts *sued_fonts;
 static size_t        last_paper_pages;
 
 struct sued {
-    struct test_loan  loan;
-    struct net        net;
-    struct arena      genesis_memory;
-    struct litigation l;
-    struct account    officer;
-    struct suit       suit;
-    json_t           *settings, *status, *text;
-    const char       *today;
-    uint64_t          marked;
-    unsigned          filings;
-    char              why[2048];
+    struct test_loan          loan;
+    struct net                net;
+    struct arena              genesis_memory;
+    struct litigation_context l;
+    struct account            officer;
+    struct suit               suit;
+    json_t                   *settings, *status, *text;
+    const char               *today;
+    uint64_t                  marked;
+    unsigned                  filings;
+    char                      why[2048];
 };
 
 static inline void publish_all(void *ctx)
@@ -123,7 +123,7 @@ static inline void store_rules(struct sued *x)
     DEFER(court_sync_state_fini) struct court_sync_state feed = {0};
     char                                                 path[4200];
     (void)snprintf(path, sizeof path, "%s/court/policy-1.json", installed_data);
-    assert_ok(file_read(path, 1 << 20, &feed.policy));
+    assert_ok(file_read(path, 1 << 20, &feed.court_rules));
     assert_ok(db_begin(x->l.db));
     assert_ok(court_sync_state_set(x->l.db, &feed));
     assert_ok(account_add(x->l.db, &x->officer));
@@ -137,7 +137,7 @@ static inline void store_filing(struct sued *x, struct filing_package *p, const 
     struct filing f = {.matter_id = x->suit.matter_id,
                        .suit_id = x->suit.id,
                        .filed_by = x->officer.id,
-                       .approved = x->suit.content,
+                       .approved = x->suit.content_hash,
                        .context.state = state[0] == 0 ? FILING_SENT : FILING_FILED};
     (void)snprintf(f.reference, sizeof f.reference, x->filings == 0 ? "S" : "S-%u", x->filings);
     (void)snprintf(f.kind, sizeof f.kind, "%s", json_member_str(p->filing, "kind"));
@@ -148,7 +148,7 @@ static inline void store_filing(struct sued *x, struct filing_package *p, const 
     assert_ok(filing_encrypt(x->l.bank, x->l.db, &f, p));
     assert_ok(db_begin(x->l.db));
     assert_ok(filing_add(x->l.db, &f));
-    assert_ok(filing_put_files(x->l.db, &f, p));
+    assert_ok(filing_replace_files(x->l.db, &f, p));
     assert_ok(db_commit(x->l.db));
 }
 
@@ -162,7 +162,7 @@ static inline void court_sets(struct sued *x, const char *more)
     assert_ok(filing_get(x->l.db, BYTES_LIT("S"), &f));
     f.status.n = 0;
     assert_ok(buf_add_str(&f.status, text));
-    assert_ok(filing_set(x->l.db, &f));
+    assert_ok(filing_update(x->l.db, &f));
     assert_ok(db_commit(x->l.db));
     free(text);
 }
@@ -187,15 +187,16 @@ static inline void court_accepts(struct sued *x, const char *way)
 
 static inline void prove_suit(struct sued *x, struct screened_loan *s)
 {
-    DEFER(evidence_links_free) struct evidence_links *links = NULL;
-    DEFER(buf_fini) struct buf                        why = {0};
-    json_t                                           *evidence = NULL;
-    assert_ok(evidence_link(&x->l, &s->facts, &s->claim, s->suit, &links));
-    assert_ok(exhibits_record(x->l.bank, x->l.db, &s->facts, "S", links->exhibits,
-                              links->exhibits_n, &why));
+    DEFER(suit_evidence_list_free) struct suit_evidence_list *links = NULL;
+    DEFER(buf_fini) struct buf                                why = {0};
+    json_t                                                   *evidence = NULL;
+    assert_ok(evidence_select_for_suit(&x->l, &s->facts, &s->claim, s->suit, &links));
+    assert_ok(exhibits_record_as_evidence(x->l.bank, x->l.db, &s->facts, "S", links->exhibits,
+                                          links->exhibits_n, &why));
     publish_all(x);
-    assert_ok(evidence_list(x->l.bank, x->l.db, s->facts.matter, links, &evidence));
-    assert_ok(suit_evidence_set(s->suit, evidence));
+    assert_ok(
+        evidence_list_verify_and_build_json(x->l.bank, x->l.db, s->facts.matter, links, &evidence));
+    assert_ok(suit_evidence_store_items(s->suit, evidence));
     json_decref(evidence);
 }
 
@@ -207,17 +208,19 @@ static inline void approve_suit(struct sued *x, const char *answers)
     DEFER(buf_fini) struct buf                     why = {0};
     DEFER(json_unref) json_t                      *given = json_of_quoted(answers);
     publish_all(x);
-    assert_ok(loan_screen(&x->l,
-                          &(struct loan_screening_request){
-                              BYTES_LIT("HT-1"), day_of_text("2025-03-03"), true, .answers = given},
-                          &s, &why));
+    assert_ok(loan_screen_for_suit(&x->l,
+                                   &(struct loan_screening_request){BYTES_LIT("HT-1"),
+                                                                    day_of_text("2025-03-03"), true,
+                                                                    .typed_fields = given},
+                                   &s, &why));
     prove_suit(x, &s);
     x->suit = (struct suit){.reference = "S",
                             .state = SUIT_APPROVED,
                             .version = 1,
                             .matter_id = s.facts.matter_id,
                             .drafted_by = x->officer.id};
-    assert_ok(suit_text_encrypt(x->l.bank, x->l.db, &(struct suit_text){.suit = s.suit}, &x->suit));
+    assert_ok(suit_content_encrypt(x->l.bank, x->l.db,
+                                   &(struct suit_stored_content){.suit = s.suit}, &x->suit));
     assert_ok(db_begin(x->l.db));
     assert_ok(suit_add(x->l.db, &x->suit));
     assert_ok(db_commit(x->l.db));
@@ -227,10 +230,10 @@ static inline void file_suit(struct sued *x, const char *answers)
 {
     DEFER(filing_package_fini) struct filing_package p = {0};
     DEFER(buf_fini) struct buf                       text = {0};
-    DEFER(suit_close) struct opened_suit            *opened = NULL;
+    DEFER(parsed_suit_free) struct parsed_suit      *opened = NULL;
     approve_suit(x, answers);
-    assert_ok(suit_text_decrypt_suit_json(x->l.bank, x->l.db, &x->suit, &text));
-    assert_ok(suit_open(buf_bytes(&text), &opened));
+    assert_ok(suit_content_decrypt_suit_json(x->l.bank, x->l.db, &x->suit, &text));
+    assert_ok(suit_parse(buf_bytes(&text), &opened));
     p.filing = json_pack("{s:s, s:s}", "kind", "first_instance", "court", "鲁9902");
     assert_ok(filing_add_suit_fields(opened, p.filing));
     store_filing(x, &p, "received");
@@ -248,13 +251,13 @@ static inline int sued_set_up(void **state)
     x->status = json_object();
     x->officer = (struct account){
         .name = "yu", .role = ROLE_OFFICER, .person = "于", .branch = "x", .password = "x"};
-    x->l = (struct litigation){.bank = &x->loan.b->f.bank,
-                               .db = x->loan.b->f.db,
-                               .fonts = sued_fonts,
-                               .settings = x->settings,
-                               .has_court = true,
-                               .ctx = x,
-                               .recorded = publish_all};
+    x->l = (struct litigation_context){.bank = &x->loan.b->f.bank,
+                                       .db = x->loan.b->f.db,
+                                       .fonts = sued_fonts,
+                                       .settings = x->settings,
+                                       .has_court = true,
+                                       .ctx = x,
+                                       .on_new_records = publish_all};
     join_courts(x);
     store_rules(x);
     record_loan(x);
@@ -302,10 +305,10 @@ static inline struct motion_suit_context suit_today(struct sued *x)
     static struct loan_facts  facts;
     static struct loaded_suit loaded;
     struct loan_history      *history = NULL;
-    assert_ok(loan_history_read_facts(&x->l, x->suit.matter_id, &facts));
-    assert_ok(loan_history_calculate(&x->l, &facts, day_of_text(x->today), &history));
+    assert_ok(loan_history_read_records(&x->l, x->suit.matter_id, &facts));
+    assert_ok(loan_history_build_from_records(&x->l, &facts, day_of_text(x->today), &history));
     loaded_suit_fini(&loaded);
-    loaded = loaded_suit_of(x->l.bank, x->l.db, &x->suit);
+    loaded = loaded_suit_init(x->l.bank, x->l.db, &x->suit);
     return (struct motion_suit_context){&x->l,  &x->suit, &loaded,
                                         &facts, history,  .today = day_of_text(x->today)};
 }
@@ -352,7 +355,8 @@ static inline json_t *form_of(struct sued *x, enum motion_kind kind)
     struct motion_suit_context m = suit_today(x);
     struct buf                 why = {0};
     json_t                    *form = NULL;
-    if (keep_why(x, &m, motion_form(&m, kind, &form, &why), &why) != GZ_OK) fail_msg("%s", x->why);
+    if (keep_why(x, &m, motion_build_form(&m, kind, &form, &why), &why) != GZ_OK)
+        fail_msg("%s", x->why);
     return form;
 }
 
@@ -366,7 +370,7 @@ static inline void assert_refused(struct sued *x, enum motion_kind kind, const c
     struct motion_suit_context m = suit_today(x);
     struct buf                 why = {0};
     json_t                    *form = NULL;
-    assert_int_equal(keep_why(x, &m, motion_form(&m, kind, &form, &why), &why), GZ_CONFLICT);
+    assert_int_equal(keep_why(x, &m, motion_build_form(&m, kind, &form, &why), &why), GZ_CONFLICT);
     assert_says(x->why, words);
     assert_int_equal(try_compose(x, kind, "{}"), GZ_CONFLICT);
 }
@@ -408,7 +412,7 @@ static inline const char *shown_at(const json_t *value, const char *path)
 }
 
 /* With SHOTS=folder they are kept there, to be looked at. */
-static inline enum gz_err put_paper(void *ctx, const struct motion_paper *paper)
+static inline enum gz_err put_paper(void *ctx, const struct motion_document_pdf *paper)
 {
     static unsigned number;
     char            path[4096];
@@ -417,7 +421,7 @@ static inline enum gz_err put_paper(void *ctx, const struct motion_paper *paper)
         (void)snprintf(path, sizeof path, "%s/%02u-%s", getenv("SHOTS"), ++number, paper->name);
         assert_ok(file_replace(path, paper->pdf, 0600));
     }
-    return filing_package_add_paper(ctx, paper->slot, paper->name, paper->pdf);
+    return filing_package_add_document(ctx, paper->court_category, paper->name, paper->pdf);
 }
 
 /* x->text goes to the court; state: as of store_filing. Returns its line, a new reference. */
@@ -425,8 +429,8 @@ static inline json_t *batch_upload_submit(struct sued *x, enum motion_kind kind,
 {
     DEFER(filing_package_fini) struct filing_package p = {0};
     p.filing = json_pack("{s:s}", "kind", motion_kind_code(kind));
-    assert_ok(motion_papers_each(&x->l, x->text, put_paper, &p));
-    assert_ok(motion_fill_package(&x->l, x->text, &p));
+    assert_ok(motion_render_each_document(&x->l, x->text, put_paper, &p));
+    assert_ok(motion_add_data_to_package(&x->l, x->text, &p));
     store_filing(x, &p, state);
     return json_incref(p.filing);
 }
@@ -442,7 +446,7 @@ static inline void repay_note(struct sued *x, const char *day, const char *princ
 #define REPAY_PART(x) repay_note(x, "2025-03-13", "20000.00", "4245.00")
 #define REPAY_ALL(x)  repay_note(x, "2025-03-13", "100000.00", "4245.00")
 
-/* step: as of suit_corrections.h. */
+/* step: as of suit_manual_edits.h. */
 static inline void mend_case(struct sued *x, const char *step)
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
@@ -450,5 +454,5 @@ static inline void mend_case(struct sued *x, const char *step)
     const char               *why;
     assert_ok(
         loan_facts_read_with_unpublished(x->l.bank, x->l.db, true, BYTES_LIT("HT-1"), &f, &why));
-    assert_ok(suit_corrections_add(x->l.bank, x->l.db, &f, &x->officer, clock_now(), mending));
+    assert_ok(suit_manual_edits_add(x->l.bank, x->l.db, &f, &x->officer, clock_now(), mending));
 }

@@ -1,12 +1,12 @@
 /* What each kind of motion asks, says and brings, in the prescribed words. */
-#include "app/litigation/filing/filing_store.h"
-#include "app/litigation/judged/enter_judgment.h"
-#include "app/litigation/judged/judged_debt.h"
+#include "app/litigation/filing/filing_encryption.h"
+#include "app/litigation/judged/enter_judgment_details.h"
+#include "app/litigation/judged/judgment_debt_summary.h"
 #include "app/litigation/motion/cosigned_suit.h"
-#include "app/litigation/motion/kinds/stored_paper.h"
+#include "app/litigation/motion/kinds/motion_document_json.h"
 #include "app/litigation/plan_fixture.h"
 #include "document/court_document_pdf.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 
 #define LETTER "papers/0/rows/0/1"
 #define PAID   "{'reason':'被告已经还清欠款'}"
@@ -79,14 +79,14 @@ static void a_withdrawal_names_the_fee_that_was_paid_not_the_lowered_one(void **
 /* The paper that is printed from the suit itself, to be filled in by hand. */
 static void assert_leaves_a_blank(struct sued *x)
 {
-    static uint8_t                        memory[1024 * 1024];
-    DEFER(buf_fini) struct buf            text = {0};
-    DEFER(suit_close) struct opened_suit *suit = NULL;
-    struct arena                          arena = {.p = memory, .cap = sizeof memory};
-    const struct motion_template_values   asked = {.reason = BYTES_LIT("other")};
-    struct paper                          p;
-    assert_ok(suit_text_decrypt_suit_json(x->l.bank, x->l.db, &x->suit, &text));
-    assert_ok(suit_open(buf_bytes(&text), &suit));
+    static uint8_t                              memory[1024 * 1024];
+    DEFER(buf_fini) struct buf                  text = {0};
+    DEFER(parsed_suit_free) struct parsed_suit *suit = NULL;
+    struct arena                                arena = {.p = memory, .cap = sizeof memory};
+    const struct motion_template_values         asked = {.reason = BYTES_LIT("other")};
+    struct paper                                p;
+    assert_ok(suit_content_decrypt_suit_json(x->l.bank, x->l.db, &x->suit, &text));
+    assert_ok(suit_parse(buf_bytes(&text), &suit));
     assert_ok(
         motion_document_make("forms/motion-withdrawal", suit_facts_of(suit), &asked, &arena, &p));
     assert_true(bytes_starts(
@@ -302,13 +302,13 @@ static void an_amendment_keeps_the_costs_that_are_left(void **state)
 
 static void add_paper(struct sued *x, const char *called)
 {
-    char                                     step[512];
-    DEFER(loan_facts_fini) struct loan_facts f = {0};
-    DEFER(exhibit_fini) struct exhibit       paper = {.title = called};
-    DEFER(buf_fini) struct buf               why = {0};
+    char                                                   step[512];
+    DEFER(loan_facts_fini) struct loan_facts               f = {0};
+    DEFER(generated_exhibit_fini) struct generated_exhibit paper = {.title = called};
+    DEFER(buf_fini) struct buf                             why = {0};
     assert_ok(loan_facts_read_contract(x->l.bank, x->l.db, true, BYTES_LIT("HT-1"), &f));
     assert_ok(buf_add_str(&paper.pdf, "%PDF-1.7 a"));
-    assert_ok(exhibits_record(x->l.bank, x->l.db, &f, "S", &paper, 1, &why));
+    assert_ok(exhibits_record_as_evidence(x->l.bank, x->l.db, &f, "S", &paper, 1, &why));
     (void)snprintf(step, sizeof step,
                    "{'list':'evidence','add':{'kind':'other','called':'%s','proves':'被告承认欠款',"
                    "'is_added':true,'id':'%s'}}",
@@ -521,20 +521,21 @@ static void enter_judged(struct sued *x, enum gz_err (*step)(struct judgment_ent
                          const char  *answers)
 {
     const struct motion_suit_context m = suit_today(x);
-    const struct permission_request  permit = account_permission_query(&x->officer, ACT_SUIT_ENTER);
-    DEFER(json_unref) json_t        *said = json_of_quoted(answers);
+    const struct permission_request  permit =
+        account_build_permission_request(&x->officer, ACT_SUIT_ENTER);
+    DEFER(json_unref) json_t *said = json_of_quoted(answers);
     loan_facts_fini((struct loan_facts *)m.facts);
     DEFER(loan_history_free) struct loan_history *history = (struct loan_history *)m.history;
-    DEFER(judged_debt_fini) struct judged_debt    debt = {0};
-    DEFER(buf_fini) struct buf                    why = {0};
+    DEFER(judgment_debt_summary_fini) struct judgment_debt_summary debt = {0};
+    DEFER(buf_fini) struct buf                                     why = {0};
     DEFER(loaded_suit_fini)
-    struct loaded_suit loaded = loaded_suit_of(x->l.bank, x->l.db, &x->suit);
-    assert_ok(judged_debt_read(&x->l, &loaded, history, m.today, &debt));
+    struct loaded_suit loaded = loaded_suit_init(x->l.bank, x->l.db, &x->suit);
+    assert_ok(judgment_debt_summary_read(&x->l, &loaded, history, m.today, &debt));
     struct judgment_entry_request entering = {
         .by = {x->l.bank, x->l.db, &x->officer, &permit, clock_now()},
         .suit = {.history = history, .reference = "S", .debt = &debt, .today = m.today},
         .loan_id = x->suit.matter_id,
-        .said = said,
+        .form = said,
         .why = &why};
     assert_ok(step(&entering));
 }
@@ -562,27 +563,28 @@ static void assert_sheet_adds_up(const struct sued *x)
 /* The court attaches a PDF to its decision, and the bank fetches it. Returns its SM3. */
 static struct hash attach_decision(struct sued *x)
 {
-    DEFER(filing_fini) struct filing           f = {0};
-    DEFER(court_paper_fini) struct court_paper paper = {.slot = "judgment", .name = "判决书.pdf"};
-    DEFER(buf_fini) struct buf                 pdf = {0};
-    const struct court_document_row            row = {
-                   2, .cells = {BYTES_LIT("民事判决书"), BYTES_LIT("判决如下。")}};
-    assert_ok(paper_render_pdf(x->l.fonts, &(struct paper){PAPER_LETTER, .rows = &row, .rows_n = 1},
-                               &pdf));
-    paper.content = hash_of(SUITE_GM, buf_bytes(&pdf));
+    DEFER(filing_fini) struct filing f = {0};
+    DEFER(court_document_fini)
+    struct court_document           paper = {.slot = "judgment", .name = "判决书.pdf"};
+    DEFER(buf_fini) struct buf      pdf = {0};
+    const struct court_document_row row = {
+        2, .cells = {BYTES_LIT("民事判决书"), BYTES_LIT("判决如下。")}};
+    assert_ok(court_document_render_pdf(
+        x->l.fonts, &(struct paper){PAPER_LETTER, .rows = &row, .rows_n = 1}, &pdf));
+    paper.sm3 = hash_of(SUITE_GM, buf_bytes(&pdf));
     assert_ok(filing_get(x->l.db, BYTES_LIT("S"), &f));
     paper.filing_id = f.id;
-    assert_ok(court_paper_encrypt(x->l.bank, x->l.db, &f, buf_bytes(&pdf), &paper));
+    assert_ok(court_issued_document_encrypt(x->l.bank, x->l.db, &f, buf_bytes(&pdf), &paper));
     assert_ok(db_begin(x->l.db));
-    assert_ok(court_paper_add(x->l.db, &paper));
+    assert_ok(court_document_add(x->l.db, &paper));
     assert_ok(db_commit(x->l.db));
     JSON_EACH(entry, json_object_get(x->status, "docket"))
         if (json_member_is(entry, "code", "decision"))
             json_object_set_new(
                 entry, "files",
-                json_pack("[{s:s, s:o}]", "slot", "judgment", "sm3", json_of_hash(paper.content)));
+                json_pack("[{s:s, s:o}]", "slot", "judgment", "sm3", json_of_hash(paper.sm3)));
     court_sets(x, "{}");
-    return paper.content;
+    return paper.sm3;
 }
 
 static void enforcement_asks_for_what_was_judged_less_what_was_paid(void **state)
@@ -595,7 +597,7 @@ static void enforcement_asks_for_what_was_judged_less_what_was_paid(void **state
     assert_refused(x, MOTION_ENFORCEMENT, "2025年4月30日起可以申请执行");
     x->today = "2025-04-30";
     assert_refused(x, MOTION_ENFORCEMENT, "判项尚未登记");
-    enter_judged(x, enter_judgment_in_full, "{}");
+    enter_judged(x, enter_judgment_granting_full_claim, "{}");
     compose_motion(x, MOTION_ENFORCEMENT, "{}");
     assert_says(text_at(x, LETTER), "\n1. 林晓岚偿还借款本金100,000.00元；\n");
     assert_says(text_at(x, LETTER), "被申请人林晓岚、周建没有履行。\n依照");
@@ -613,7 +615,7 @@ static void enforcement_asks_for_what_was_judged_less_what_was_paid(void **state
     assert_says(why_stale(x, MOTION_ENFORCEMENT), "还款记录");
 
     const struct hash judgment = attach_decision(x);
-    enter_judged(x, enter_asset_lead, "{'party':'周建','lead':'有一辆货车。'}");
+    enter_judged(x, enter_tip_on_debtor_assets, "{'party':'周建','lead':'有一辆货车。'}");
     compose_motion(x, MOTION_ENFORCEMENT, "{}");
     assert_says(
         text_at(x, LETTER),
@@ -663,7 +665,7 @@ static void nothing_is_enforced_against_the_dead_or_for_a_sold_claim(void **stat
     struct sued *x = sued_open(state);
     judge_case(x);
     x->today = "2025-05-06";
-    enter_judged(x, enter_judgment_in_full, "{}");
+    enter_judged(x, enter_judgment_granting_full_claim, "{}");
     compose_motion(x, MOTION_ENFORCEMENT, "{}");
     record_on(x->loan, "2025-05-01", "loan.status", "'status':'死亡'");
     publish_all(x);
@@ -693,7 +695,7 @@ static void enforcement_names_each_rate_and_keeps_to_a_limit(void **state)
         "{" SUMS
         "'runs':'按另定的年利率','rates':'本金 60000 LPR的1.5倍\\n本金 40000 6.525%\\n利息 940 5.4%',"
         "'days':'10','liable.1':'还款','liable.2':'连带责任','max.2':'50000'}");
-    enter_judged(x, enter_received_transfer,
+    enter_judged(x, enter_received_enforcement_money,
                  "{'on':'2025-05-10','amount':'20000','way':'法院执行款','party':'周建'}");
     compose_motion(x, MOTION_ENFORCEMENT, "{}");
     assert_says(text_at(x, LETTER), "（文书所定的40,000.00元部分）为基数，按年利率6.525%");
@@ -721,8 +723,8 @@ static void enforcement_says_when_seized_money_arrived_and_interest_stopped(void
     struct sued *x = sued_open(state);
     judge_case(x);
     x->today = "2025-06-06";
-    enter_judged(x, enter_judgment_in_full, "{}");
-    enter_judged(x, enter_received_transfer,
+    enter_judged(x, enter_judgment_granting_full_claim, "{}");
+    enter_judged(x, enter_received_enforcement_money,
                  "{'on':'2025-05-20','seized_on':'2025-05-08','amount':'900','way':'法院执行款'}");
     record_on(x->loan, "2025-06-01", "loan.status", "'status':'破产受理'");
     repay_note(x, "2025-05-12", "20000.00", "0.00");
@@ -741,7 +743,7 @@ static void a_mediation_is_enforced_for_the_instalments_that_are_due(void **stat
     court_enters(x, "effective", "2025-04-03", "");
     x->today = "2025-07-10";
     enter_judged(
-        x, enter_settlement,
+        x, enter_court_settlement,
         "{" SUMS
         "'runs':'不再计息','instalments':'2025-04-30 30000\\n2025-06-30 30000\\n2025-09-30 49235',"
         "'on_default':'只能执行到期的各期','delay':'不计，另有违约责任','late_sum':'500','late_rate':'日万分之五',"
@@ -771,7 +773,7 @@ static void a_shop_and_a_firm_are_named_as_in_the_complaint(void **state)
         "{'type':'organisation','name':'建达公司','id_number':'91B','address':'西街2号',"
         "'elements':{'representative':'周建','representative_title':'执行董事'}}]}");
     (void)state;
-    assert_ok(stored_paper_from_template("forms/motion-enforcement", facts, &paper));
+    assert_ok(motion_document_from_template("forms/motion-enforcement", facts, &paper));
     const char *text = json_string_value(json_path_get(paper, "rows/0/1"));
     assert_says(text, "被申请人：岚记面馆，统一社会信用代码92A，住所地东街1号，经营者林晓岚，女，");
     assert_says(

@@ -1,15 +1,15 @@
 /* A motion's way to the court, with its filing played by events: what e2e/motions cannot bring a
  * real court to do. */
-#include "app/litigation/lists/suit_status.h"
-#include "app/litigation/filing/changed_filing.h"
-#include "app/litigation/filing/filing_update.h"
-#include "app/litigation/motion/motion_actions.h"
+#include "app/litigation/lists/suit_court_status.h"
+#include "app/litigation/filing/loan_changes_after_filing.h"
+#include "app/litigation/filing/update_filing_state.h"
+#include "app/litigation/motion/motion_workflow_actions.h"
 #include "app/litigation/motion/cosigned_suit.h"
 #include "app/litigation/history/suit_progress.h"
 #include "base/beijing.h"
 #include "store/evidence/joined_matter.h"
 #include "store/evidence/matter.h"
-#include "store/litigation/newest_record.h"
+#include "store/litigation/newest_loan_record.h"
 
 #define SETTLED "{'reason':'settled'}"
 
@@ -34,10 +34,10 @@ static void clerks_init(struct clerks *c, void **state)
     assert_ok(db_begin(c->x->l.db));
     assert_ok(account_add(c->x->l.db, &c->reviewer));
     /* The suit has seen the records so far, and none that comes within this millisecond. */
-    struct newest_record newest;
-    assert_ok(newest_record_until(c->x->l.db, c->x->suit.matter_id, INT64_MAX, &newest));
+    struct newest_loan_record newest;
+    assert_ok(newest_record_received_until(c->x->l.db, c->x->suit.matter_id, INT64_MAX, &newest));
     c->x->suit.drafted_ms = newest.received_ms;
-    assert_ok(suit_set(c->x->l.db, &c->x->suit));
+    assert_ok(suit_update(c->x->l.db, &c->x->suit));
     assert_ok(db_commit(c->x->l.db));
 }
 
@@ -61,27 +61,28 @@ static void draft_new(struct clerks *c, enum motion_kind kind, const char *answe
     DEFER(json_unref) json_t *said = json_of_quoted(answers);
     motion_fini(&c->w.motion);
     c->w.by = &c->x->officer;
-    if (motion_draft(&c->w, kind, said) != GZ_OK) fail_msg("%.*s", (int)c->why.n, c->why.p);
+    if (motion_create_or_update_draft(&c->w, kind, said) != GZ_OK)
+        fail_msg("%.*s", (int)c->why.n, c->why.p);
 }
 
 static void pass_review(struct clerks *c)
 {
-    assert_ok(motion_submit(OFFICER(*c)));
+    assert_ok(motion_submit_for_review(OFFICER(*c)));
     assert_ok(motion_approve(REVIEWER(*c)));
 }
 
 static void filing_meets(struct clerks *c, enum filing_event_kind kind)
 {
     DEFER(json_unref) json_t *defects = json_of_quoted("[{'code':'slot','detail':'缺页'}]");
-    assert_ok(filing_commit_event(c->x->l.db, OFFICER(*c)->motion.filing.id,
-                                  (struct filing_event){.kind = kind}, defects));
+    assert_ok(filing_apply_event_and_commit(c->x->l.db, OFFICER(*c)->motion.filing.id,
+                                            (struct filing_event){.kind = kind}, defects));
 }
 
 static void court_takes(struct clerks *c)
 {
     DEFER(json_unref) json_t *status = json_of_quoted("{'state':'received','receipt':'r'}");
     const struct filing_event e = {
-        .kind = FILING_STATUS, .version = 1, .court_state = BYTES_LIT("received")};
+        .kind = FILING_STATUS, .status_version = 1, .court_state = BYTES_LIT("received")};
     struct filing          *f = &OFFICER(*c)->motion.filing;
     enum filing_action_kind act;
     assert_ok(db_begin(c->x->l.db));
@@ -93,11 +94,11 @@ static void court_takes(struct clerks *c)
 static enum gz_err note_counter(struct clerks *c)
 {
     const struct permission_request permit =
-        account_permission_query(&c->x->officer, ACT_SUIT_FILE);
+        account_build_permission_request(&c->x->officer, ACT_SUIT_FILE);
     char day[DATE_TEXT_SIZE];
-    return motion_mark_filed_at_counter(OFFICER(*c), &permit,
-                                        bytes_str(date_encode(date_in_beijing(clock_now()), day)),
-                                        BYTES_LIT("%PDF-1.7 a"));
+    return motion_mark_filed_in_person(OFFICER(*c), &permit,
+                                       bytes_str(date_encode(date_in_beijing(clock_now()), day)),
+                                       BYTES_LIT("%PDF-1.7 a"));
 }
 
 /* Of the motion as it was drafted last. */
@@ -108,10 +109,10 @@ static const char *drafted_at(struct clerks *c, const char *path)
 
 static bool has_change_task(struct clerks *c)
 {
-    struct loan_change_task t;
+    struct changed_loan_task t;
     assert_ok(suit_check_loan_changes(&c->x->l, &c->x->suit));
-    assert_ok(changed_filing_get_task(c->x->l.db, &c->x->suit, &t));
-    return t.from != 0;
+    assert_ok(suit_get_loan_change_task(c->x->l.db, &c->x->suit, &t));
+    return t.from_seq != 0;
 }
 
 /* --- two persons ------------------------------------------------------------------------------ */
@@ -123,7 +124,7 @@ static void who_has_drafted_it_does_not_approve_in_any_role(void **state)
     struct account promoted = c.x->officer;
     promoted.role = ROLE_REVIEWER;
     draft_new(&c, MOTION_WITHDRAWAL, SETTLED);
-    assert_ok(motion_submit(OFFICER(c)));
+    assert_ok(motion_submit_for_review(OFFICER(c)));
     assert_int_equal(motion_approve(OFFICER(c)), GZ_DENIED);
     assert_int_equal(motion_approve(work_of(&c, &promoted)), GZ_DENIED);
 
@@ -131,7 +132,7 @@ static void who_has_drafted_it_does_not_approve_in_any_role(void **state)
     DEFER(motion_action_context_fini) struct motion_action_context late = *REVIEWER(c);
     late.motion = (struct motion){0};
     assert_ok(motion_read(late.l, late.suit, BYTES_LIT("S-M1"), &late.motion));
-    assert_ok(motion_drop(OFFICER(c), BYTES_LIT("不撤了")));
+    assert_ok(motion_discard(OFFICER(c), BYTES_LIT("不撤了")));
     assert_int_equal(motion_approve(&late), GZ_CONFLICT);
     assert_string_equal(STATE(c), "dropped");
 }
@@ -139,7 +140,7 @@ static void who_has_drafted_it_does_not_approve_in_any_role(void **state)
 static void what_is_old_by_its_filing_does_not_go(void **state)
 {
     DEFER(clerks_fini) struct clerks c = {0};
-    struct sealing                   sealing = {.is_required = true};
+    struct official_seal_config      sealing = {.is_required = true};
     clerks_init(&c, state);
     c.x->l.sealing = &sealing;
     draft_new(&c, MOTION_WITHDRAWAL, SETTLED);
@@ -147,7 +148,7 @@ static void what_is_old_by_its_filing_does_not_go(void **state)
     assert_string_equal(STATE(c), "approved");
     c.x->l.sealing = NULL;
     REPAY_PART(c.x);
-    assert_int_equal(motion_file(OFFICER(c)), GZ_CONFLICT);
+    assert_int_equal(motion_queue_filing(OFFICER(c)), GZ_CONFLICT);
     assert_int_equal(OFFICER(c)->motion.filing.id, 0);
 }
 
@@ -162,12 +163,12 @@ static void a_loan_of_two_matters_gets_its_motion(void **state)
     publish_all(c.x);
     assert_ok(matter_next(c.x->l.db, c.x->suit.matter_id, &other));
     assert_ok(db_begin(c.x->l.db));
-    assert_ok(joined_matter_add(c.x->l.db, c.x->suit.matter_id, other.id));
+    assert_ok(merge_duplicate_loans(c.x->l.db, c.x->suit.matter_id, other.id));
     assert_ok(db_commit(c.x->l.db));
     draft_new(&c, MOTION_WITHDRAWAL, SETTLED);
     pass_review(&c);
     assert_string_equal(STATE(c), "sending");
-    assert_ok(motion_hold_if_outdated(&c.x->l, &OFFICER(c)->motion.filing));
+    assert_ok(motion_hold_filing_if_outdated(&c.x->l, &OFFICER(c)->motion.filing));
 }
 
 static void what_gets_old_while_the_court_is_away_is_held(void **state)
@@ -177,11 +178,11 @@ static void what_gets_old_while_the_court_is_away_is_held(void **state)
     REPAY_PART(c.x);
     draft_new(&c, MOTION_AMENDMENT, "{}");
     pass_review(&c);
-    assert_ok(motion_hold_if_outdated(&c.x->l, &OFFICER(c)->motion.filing));
+    assert_ok(motion_hold_filing_if_outdated(&c.x->l, &OFFICER(c)->motion.filing));
     repay_note(c.x, "2025-03-14", "1000.00", "12.00");
-    assert_int_equal(motion_hold_if_outdated(&c.x->l, &OFFICER(c)->motion.filing), GZ_BUSY);
+    assert_int_equal(motion_hold_filing_if_outdated(&c.x->l, &OFFICER(c)->motion.filing), GZ_BUSY);
     assert_string_equal(STATE(c), "untaken");
-    assert_ok(motion_draft(OFFICER(c), MOTION_AMENDMENT, NULL));
+    assert_ok(motion_create_or_update_draft(OFFICER(c), MOTION_AMENDMENT, NULL));
     assert_string_equal(drafted_at(&c, "line/evidence/0/number"), "5");
 }
 
@@ -197,21 +198,22 @@ static void defects_are_mended_under_the_same_reference(void **state)
     draft_new(&c, MOTION_WITHDRAWAL, SETTLED);
     pass_review(&c);
     const struct filing first = OFFICER(c)->motion.filing;
-    filing_meets(&c, FILING_DUE);
+    filing_meets(&c, FILING_WAIT_OVER);
     filing_meets(&c, FILING_DEFECTS);
     assert_string_equal(STATE(c), "untaken");
     assert_ok(suit_filings_load(c.x->l.db, c.x->suit.id, &filings));
     assert_ok(suit_status_of(c.x->l.db, &filings, &at));
-    assert_true(at.told == 0 && at.motion_work_ms != 0 && at.progress.delivery == FILING_FILED);
+    assert_true(at.open_tasks == 0 && at.motion_work_ms != 0 &&
+                at.progress.filing_state == FILING_FILED);
 
     /* The released command does not put its own paper in the motion's place. */
-    assert_int_equal(
-        suit_submit_request(&c.x->l, &c.reviewer, BYTES_LIT("S"),
-                            (struct withdraw_or_amend_request){SUIT_WITHDRAWAL, BYTES_LIT("%PDF-")},
-                            &c.why),
-        GZ_CONFLICT);
-    assert_ok(motion_draft(OFFICER(c), MOTION_WITHDRAWAL, other));
-    assert_int_equal(motion_file(OFFICER(c)), GZ_CONFLICT);
+    assert_int_equal(suit_submit_withdrawal_or_amendment(
+                         &c.x->l, &c.reviewer, BYTES_LIT("S"),
+                         (struct withdraw_or_amend_request){SUIT_WITHDRAWAL, BYTES_LIT("%PDF-")},
+                         &c.why),
+                     GZ_CONFLICT);
+    assert_ok(motion_create_or_update_draft(OFFICER(c), MOTION_WITHDRAWAL, other));
+    assert_int_equal(motion_queue_filing(OFFICER(c)), GZ_CONFLICT);
     pass_review(&c);
     const struct filing *mended = &OFFICER(c)->motion.filing;
     assert_true(mended->id == first.id && mended->context.state == FILING_READY);
@@ -228,9 +230,9 @@ static void what_may_have_arrived_is_not_dropped_but_may_be_carried_there(void *
     draft_new(&c, MOTION_APPEAL,
               "{'request':'改判','reason':'有约定','above':'云汀市中级人民法院'}");
     pass_review(&c);
-    filing_meets(&c, FILING_DUE);
+    filing_meets(&c, FILING_WAIT_OVER);
     filing_meets(&c, FILING_LOST);
-    assert_int_equal(motion_drop(OFFICER(c), BYTES_LIT("不上诉了")), GZ_CONFLICT);
+    assert_int_equal(motion_discard(OFFICER(c), BYTES_LIT("不上诉了")), GZ_CONFLICT);
     filing_meets(&c, FILING_ABSENT);
     assert_string_equal(STATE(c), "untaken"); /* it does not go again against his will */
     assert_ok(note_counter(&c));
@@ -239,7 +241,7 @@ static void what_may_have_arrived_is_not_dropped_but_may_be_carried_there(void *
     DEFER(loan_history_free) struct loan_history *history = NULL;
     assert_ok(
         loan_history_read(&c.x->l, c.x->suit.matter_id, date_in_beijing(clock_now()), &history));
-    assert_non_null(suit_progress_last_event(history, "S", ON(APPEALED)));
+    assert_non_null(suit_last_event_of_kinds(history, "S", ON(APPEALED)));
 }
 
 static void what_was_carried_there_does_not_go_on_line_as_well(void **state)
@@ -248,14 +250,15 @@ static void what_was_carried_there_does_not_go_on_line_as_well(void **state)
     clerks_init(&c, state);
     draft_new(&c, MOTION_PRESERVATION, "{'other':'房屋'}");
     pass_review(&c);
-    filing_meets(&c, FILING_DUE);
+    filing_meets(&c, FILING_WAIT_OVER);
     assert_ok(note_counter(&c));
-    assert_int_equal(motion_check_sending(&c.x->l, c.w.motion.filing.id, &c.why), GZ_CONFLICT);
+    assert_int_equal(motion_check_before_sending(&c.x->l, c.w.motion.filing.id, &c.why),
+                     GZ_CONFLICT);
     filing_meets(&c, FILING_REFUSED);
     assert_int_equal(OFFICER(c)->motion.filing.context.state, FILING_DROPPED);
     draft_new(&c, MOTION_PRESERVATION, "{'movable':'货车'}");
     assert_string_equal(drafted_at(&c, "line/things/0/number"), "2");
-    assert_ok(motion_drop(OFFICER(c), BYTES_LIT("不保全了")));
+    assert_ok(motion_discard(OFFICER(c), BYTES_LIT("不保全了")));
 
     draft_new(&c, MOTION_WITHDRAWAL, SETTLED);
     pass_review(&c);
@@ -331,14 +334,14 @@ static void a_payment_behind_a_struck_hearing_is_for_the_court(void **state)
 static void an_amendment_of_sums_does_not_answer_a_bankruptcy(void **state)
 {
     DEFER(clerks_fini) struct clerks c = {0};
-    struct loan_change_task          t;
+    struct changed_loan_task         t;
     clerks_init(&c, state);
     REPAY_PART(c.x);
     assert_true(has_change_task(&c));
-    assert_ok(changed_filing_get_task(c.x->l.db, &c.x->suit, &t));
-    t.reasons |= CHANGE_BANKRUPT;
+    assert_ok(suit_get_loan_change_task(c.x->l.db, &c.x->suit, &t));
+    t.change_reason_bits |= CHANGE_BANKRUPT;
     assert_ok(db_begin(c.x->l.db));
-    assert_ok(loan_change_task_put(c.x->l.db, &t));
+    assert_ok(changed_loan_task_store(c.x->l.db, &t));
     assert_ok(db_commit(c.x->l.db));
     draft_new(&c, MOTION_AMENDMENT, "{}");
     pass_review(&c);

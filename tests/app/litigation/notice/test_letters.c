@@ -3,13 +3,13 @@
 
 #include "app/litigation/life_fixture.h"
 #include "app/litigation/notice/acceleration_notice_hint.h"
-#include "app/litigation/notice/letter_effect.h"
-#include "app/litigation/notice/letter_text.h"
-#include "app/litigation/notice/send_letter.h"
-#include "app/litigation/notice/write_letters.h"
-#include "app/litigation/deadline/deadline_rows.h"
+#include "app/litigation/notice/letter_deadline_effect.h"
+#include "app/litigation/notice/compose_debtor_letter.h"
+#include "app/litigation/notice/record_debtor_letter_delivery.h"
+#include "app/litigation/notice/draft_debtor_letters.h"
+#include "app/litigation/deadline/calculate_deadline_rows.h"
 #include "app/litigation/history/loan_history.h"
-#include "app/litigation/draft/suit_sources.h"
+#include "app/litigation/draft/suit_fact_provenance.h"
 #include "app/loan/verify_evidence.h"
 #include "base/beijing.h"
 #include "never_says.h"
@@ -21,13 +21,13 @@
 static struct fonts *fonts;
 
 struct office {
-    struct test_loan             loan;
-    struct litigation            l;
-    struct account               who;
-    struct permission_request    permit;
-    struct letter_action_context desk;
-    struct buf                   why, receipt;
-    char                         handle[ENTRY_MATTER_SIZE + 1], number[64], said[4096];
+    struct test_loan                    loan;
+    struct litigation_context           l;
+    struct account                      who;
+    struct permission_request           permit;
+    struct debtor_letter_action_context desk;
+    struct buf                          why, receipt;
+    char                                handle[ENTRY_MATTER_SIZE + 1], number[64], said[4096];
 };
 
 static void office_fini(struct office *o)
@@ -46,10 +46,12 @@ static void open_office(struct office *o, void **state, const char *end, const c
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
     o->loan = (struct test_loan){*state, "HT-1"};
-    o->l = (struct litigation){.bank = &o->loan.b->f.bank, .db = o->loan.b->f.db, .fonts = fonts};
+    o->l = (struct litigation_context){
+        .bank = &o->loan.b->f.bank, .db = o->loan.b->f.db, .fonts = fonts};
     o->who = (struct account){.name = "yu", .branch = "青棠支行", .role = ROLE_OFFICER};
-    o->permit = account_permission_query(&o->who, ACT_NOTICE_WRITE);
-    o->desk = (struct letter_action_context){.l = &o->l, .who = &o->who, .permit = &o->permit};
+    o->permit = account_build_permission_request(&o->who, ACT_NOTICE_WRITE);
+    o->desk =
+        (struct debtor_letter_action_context){.l = &o->l, .who = &o->who, .permit = &o->permit};
     record_contract(o->loan, "2024-03-01", end, "青棠支行");
     record_drawdown(o->loan, "2024-03-01", "JJ-1", end);
     assert_ok(loan_facts_read_contract(o->l.bank, o->l.db, true, BYTES_LIT("HT-1"), &f));
@@ -103,8 +105,9 @@ static void assert_says(const char *text, const char *words)
 static const char *write_kind(struct office *o, enum debtor_letter_kind kind)
 {
     DEFER(json_unref) json_t *loans = json_pack("[s]", o->handle), *answer = NULL;
-    assert_ok(letters_write(&o->desk, &(struct letters_request){loans, kind, .party = ""}, &answer,
-                            &o->why));
+    assert_ok(debtor_letters_draft(&o->desk,
+                                   &(struct debtor_letters_request){loans, kind, .addressee = ""},
+                                   &answer, &o->why));
     const json_t *letter = json_array_get(json_object_get(answer, "letters"), 0);
     const json_t *skipped = json_array_get(json_object_get(answer, "skipped"), 0);
     if (letter == NULL) return keep_said(o, json_member_bytes(skipped, "why"));
@@ -115,28 +118,29 @@ static const char *write_kind(struct office *o, enum debtor_letter_kind kind)
 static enum gz_err rewrite_to(struct office *o, const char *address)
 {
     DEFER(json_unref) json_t *anew = NULL;
-    TRY(letter_rewrite(&o->desk, bytes_str(o->number), address, &anew, &o->why));
+    TRY(debtor_letter_redraft(&o->desk, bytes_str(o->number), address, &anew, &o->why));
     (void)snprintf(o->number, sizeof o->number, "%s", json_member_str(anew, "number"));
     return GZ_OK;
 }
 
 static enum gz_err post_on(struct office *o, const char *day, const char *tracking)
 {
-    const struct letter_sending s = {LETTER_BY_POST, day_of_text(day),
-                                     .tracking = bytes_str(tracking)};
-    return letter_record_sending(&o->desk, bytes_str(o->number), &s, &o->why);
+    const struct letter_dispatch_details s = {LETTER_BY_POST, day_of_text(day),
+                                              .tracking = bytes_str(tracking)};
+    return debtor_letter_record_dispatch(&o->desk, bytes_str(o->number), &s, &o->why);
 }
 
-static enum gz_err report_on(struct office *o, const char *day, enum letter_state state)
+static enum gz_err report_on(struct office *o, const char *day, enum letter_delivery_status state)
 {
-    const struct letter_outcome outcome = {state, day_of_text(day), buf_bytes(&o->receipt)};
-    return letter_record_delivery_outcome(&o->desk, bytes_str(o->number), &outcome, &o->why);
+    const struct letter_delivery_outcome outcome = {state, day_of_text(day),
+                                                    buf_bytes(&o->receipt)};
+    return debtor_letter_record_outcome(&o->desk, bytes_str(o->number), &outcome, &o->why);
 }
 
-static const char *text_at_hand(struct office *o, enum notice_row row)
+static const char *text_at_hand(struct office *o, enum debtor_letter_part row)
 {
     DEFER(json_unref) json_t *letter = NULL;
-    assert_ok(letter_read(&o->desk, bytes_str(o->number), &letter, &o->why));
+    assert_ok(stored_letter_read(&o->desk, bytes_str(o->number), &letter, &o->why));
     return keep_said(o, letter_section_text(letter, row));
 }
 
@@ -156,9 +160,9 @@ static const char *effect_at_hand(struct office *o)
     DEFER(buf_fini) struct buf                    words = {0}, all = {0};
     struct date                                   due;
     char                                          day[DATE_TEXT_SIZE];
-    assert_ok(letter_read(&o->desk, bytes_str(o->number), &letter, &o->why));
-    assert_ok(
-        letter_effect_if_delivered(history, letter, date_in_beijing(o->desk.now), &due, &words));
+    assert_ok(stored_letter_read(&o->desk, bytes_str(o->number), &letter, &o->why));
+    assert_ok(describe_effect_if_letter_delivered(history, letter, date_in_beijing(o->desk.now),
+                                                  &due, &words));
     assert_ok(buf_add_all(&all, due.year == 0 ? "-" : date_encode(due, day), " "));
     assert_ok(buf_add(&all, buf_bytes(&words)));
     return keep_said(o, buf_bytes(&all));
@@ -169,8 +173,9 @@ static const char *effect_reached(struct office *o)
     DEFER(json_unref) json_t                     *letter = NULL;
     DEFER(loan_history_free) struct loan_history *history = life_in(o);
     DEFER(buf_fini) struct buf                    words = {0};
-    assert_ok(letter_read(&o->desk, bytes_str(o->number), &letter, &o->why));
-    assert_ok(letter_effect_of_delivery(history, letter, date_in_beijing(o->desk.now), &words));
+    assert_ok(stored_letter_read(&o->desk, bytes_str(o->number), &letter, &o->why));
+    assert_ok(
+        describe_delivered_letter_effect(history, letter, date_in_beijing(o->desk.now), &words));
     return keep_said(o, buf_bytes(&words));
 }
 
@@ -180,18 +185,20 @@ static const char *days_in(struct office *o)
     DEFER(loan_history_free) struct loan_history  *history = life_in(o);
     DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
     DEFER(buf_fini) struct buf                     all = {0};
-    assert_ok(deadline_rows_of(history, date_in_beijing(o->desk.now), NULL, &rows));
+    assert_ok(deadline_rows_calculate(history, date_in_beijing(o->desk.now), NULL, &rows));
     POOL_EACH(row, rows)
-        assert_ok(buf_add_all(&all, row->words->code, " ", day_text(row->last).text, ";"));
+        assert_ok(
+            buf_add_all(&all, row->wording->api_name, " ", iso_date_text_of(row->last).text, ";"));
     return keep_said(o, buf_bytes(&all));
 }
 
-/* A digit for each listed letter: its enum letter_state. */
+/* A digit for each listed letter: its enum letter_delivery_status. */
 static const char *listed_states(struct office *o)
 {
     DEFER(json_unref) json_t *letters = NULL;
     size_t                    n = 0;
-    assert_ok(letters_list(&o->l, &o->permit, date_in_beijing(o->desk.now), &letters));
+    assert_ok(
+        stored_letters_list_recent(&o->l, &o->permit, date_in_beijing(o->desk.now), &letters));
     for (; n < json_array_size(letters); n++)
         o->said[n] =
             (char)('0' + json_integer_value(json_object_get(json_array_get(letters, n), "state")));
@@ -201,19 +208,19 @@ static const char *listed_states(struct office *o)
 
 static bool is_stopped_as_not_due(struct office *o)
 {
-    DEFER(letter_loan_data_fini) struct letter_loan_data loan = {0};
+    DEFER(letter_loan_data_fini) struct loan_data_for_letters loan = {0};
     assert_ok(letter_loan_data_load(&o->l, o->handle, date_in_beijing(o->desk.now), &loan));
-    return loan_find_screening_result(&loan.claim.counted, SCREENING_LOAN_NOT_DUE) != NULL;
+    return loan_find_screening_result(&loan.claim.calculation, SCREENING_LOAN_NOT_DUE) != NULL;
 }
 
 /* What the suit's page says of a delivered notice; "-" if none explains the stop. */
 static const char *delivered_call_says(struct office *o)
 {
-    DEFER(letter_loan_data_fini) struct letter_loan_data loan = {0};
-    struct acceleration_notice_hint                      call;
+    DEFER(letter_loan_data_fini) struct loan_data_for_letters loan = {0};
+    struct acceleration_notice_hint                           call;
     assert_ok(letter_loan_data_load(&o->l, o->handle, date_in_beijing(o->desk.now), &loan));
     assert_ok(acceleration_notice_hint_make(&loan.facts, NULL, loan.today, &call));
-    DEFER(json_unref) json_t *says = call.says;
+    DEFER(json_unref) json_t *says = call.message;
     return says == NULL ? "-" : keep_said(o, bytes_str(json_string_value(says)));
 }
 
@@ -231,7 +238,7 @@ static void a_call_lifts_not_due_when_it_has_arrived_and_not_before(void **state
     DEFER(office_fini) struct office o = {0};
     open_office_before_maturity(&o, state);
     record_penalty_rate(&o);
-    assert_string_equal(write_kind(&o, NOTICE_CALL), "new");
+    assert_string_equal(write_kind(&o, NOTICE_ACCELERATION), "new");
     assert_says(text_at_hand(&o, NOTICE_ROW_LETTER),
                 "截至2024年6月30日，尚欠本金100,000.00元（其中100,000.00元尚未到期）");
     assert_says(o.said, "自2024年6月3日起未按约定归还");
@@ -250,11 +257,11 @@ static void a_call_lifts_not_due_when_it_has_arrived_and_not_before(void **state
     assert_ok(report_on(&o, "2024-07-04", LETTER_ARRIVED));
     assert_string_equal(delivered_call_says(&o),
                         "提前到期通知已于2024年7月4日送达，明天可以起草。");
-    assert_string_equal(write_kind(&o, NOTICE_CALL), "old");
+    assert_string_equal(write_kind(&o, NOTICE_ACCELERATION), "old");
     work_on(&o, "2024-07-05");
     assert_false(is_stopped_as_not_due(&o));
     assert_string_equal(days_in(&o), "limitation 2027-07-05;");
-    assert_says(write_kind(&o, NOTICE_CALL), "本金已全部到期");
+    assert_says(write_kind(&o, NOTICE_ACCELERATION), "本金已全部到期");
     assert_string_equal(write_kind(&o, NOTICE_DEMAND), "new");
     assert_says(text_at_hand(&o, NOTICE_ROW_RECEIPT), "云汀市{name}[路]1号");
 }
@@ -263,7 +270,7 @@ static void a_letter_is_one_reminder_and_is_fixed_as_it_was_written(void **state
 {
     DEFER(office_fini) struct office                             o = {0};
     DEFER(letter_with_delivery_fini) struct letter_with_delivery x = {0};
-    DEFER(letter_loan_data_fini) struct letter_loan_data         loan = {0};
+    DEFER(letter_loan_data_fini) struct loan_data_for_letters    loan = {0};
     DEFER(buf_fini) struct buf drawn = {0}, fixed = {0}, trail = {0};
     DEFER(json_unref) json_t  *history = NULL;
     open_office_after_maturity(&o, state, "2024-07-01");
@@ -284,20 +291,21 @@ static void a_letter_is_one_reminder_and_is_fixed_as_it_was_written(void **state
     assert_ok(post_on(&o, "2024-07-02", "1098765432"));
     assert_int_equal(post_on(&o, "2024-07-02", "1098765432"), GZ_CONFLICT);
     assert_string_equal(days_in(&o), "limitation 2027-06-03;");
-    assert_int_equal(letter_drop(&o.desk, bytes_str(o.number), &o.why), GZ_CONFLICT);
+    assert_int_equal(debtor_letter_discard(&o.desk, bytes_str(o.number), &o.why), GZ_CONFLICT);
     assert_int_equal(report_on(&o, "2024-07-01", LETTER_ARRIVED), GZ_MALFORMED);
     assert_ok(report_on(&o, "2024-07-05", LETTER_ARRIVED));
     assert_int_equal(report_on(&o, "2024-07-06", LETTER_ARRIVED), GZ_CONFLICT);
     assert_string_equal(days_in(&o), "limitation 2027-07-05;");
 
-    assert_ok(letter_read_with_delivery(&o.desk, bytes_str(o.number), &x, &o.why));
+    assert_ok(stored_letter_read_with_delivery(&o.desk, bytes_str(o.number), &x, &o.why));
     assert_ok(letter_section_pdf(fonts, x.letter, NOTICE_ROW_LETTER, &drawn));
-    assert_ok(evidence_read_first_file(o.l.bank, o.l.db, x.course.sending->id, &fixed));
+    assert_ok(evidence_read_first_file(o.l.bank, o.l.db, x.delivery.sending->id, &fixed));
     assert_true(bytes_eq(buf_bytes(&drawn), buf_bytes(&fixed)));
     assert_ok(letter_loan_data_load(&o.l, o.handle, day_of_text("2024-07-08"), &loan));
-    const struct loan_entry *reminder = loan_latest_payment_reminder(&loan.claim.counted);
-    assert_true(bytes_eq(loan_claim_record(&loan.claim, reminder)->id, x.course.outcome->id));
-    assert_ok(suit_loan_timeline(&x.facts, NULL, &history));
+    const struct loan_entry *reminder = loan_latest_payment_reminder(&loan.claim.calculation);
+    assert_true(
+        bytes_eq(loan_claim_record_of_entry(&loan.claim, reminder)->id, x.delivery.outcome->id));
+    assert_ok(suit_loan_timeline_json(&x.facts, NULL, &history));
     size_t told = 0;
     for (size_t i = 0; i < json_array_size(history); i++)
         told += strstr(json_member_str(json_array_get(history, i), "what"), "催收函") != NULL;
@@ -312,16 +320,17 @@ static void an_arrival_needs_a_receipt_that_opens(void **state)
     DEFER(office_fini) struct office o = {0};
     open_office_after_maturity(&o, state, "2024-07-01");
     assert_string_equal(write_kind(&o, NOTICE_DEMAND), "new");
-    struct letter_sending handed = {LETTER_BY_HAND, .on = day_of_text("2024-07-01")};
-    const char *const     receipts[] = {"", "%PDF-1.7 broken", "a note"};
+    struct letter_dispatch_details handed = {LETTER_BY_HAND, .on = day_of_text("2024-07-01")};
+    const char *const              receipts[] = {"", "%PDF-1.7 broken", "a note"};
     for (size_t i = 0; i < COUNT_OF(receipts); i++) {
         handed.receipt = bytes_str(receipts[i]);
-        assert_int_equal(letter_record_sending(&o.desk, bytes_str(o.number), &handed, &o.why),
-                         GZ_MALFORMED);
+        assert_int_equal(
+            debtor_letter_record_dispatch(&o.desk, bytes_str(o.number), &handed, &o.why),
+            GZ_MALFORMED);
     }
     assert_string_equal(listed_states(&o), "1");
     handed.receipt = buf_bytes(&o.receipt);
-    assert_ok(letter_record_sending(&o.desk, bytes_str(o.number), &handed, &o.why));
+    assert_ok(debtor_letter_record_dispatch(&o.desk, bytes_str(o.number), &handed, &o.why));
     assert_string_equal(listed_states(&o), "5");
     assert_string_equal(days_in(&o), "limitation 2027-07-01;");
     work_on(&o, "2024-08-01");
@@ -332,14 +341,14 @@ static void figures_that_are_not_sure_are_left_out(void **state)
 {
     DEFER(office_fini) struct office o = {0};
     open_office_before_maturity(&o, state); /* without a penalty rate, which is a stop */
-    assert_string_equal(write_kind(&o, NOTICE_CALL), "new");
+    assert_string_equal(write_kind(&o, NOTICE_ACCELERATION), "new");
     assert_says(text_at_hand(&o, NOTICE_ROW_LETTER), "按合同约定和实际还款计算");
     assert_says(o.said, "全部提前到期");
     assert_null(strstr(o.said, "截至"));
     assert_null(strstr(o.said, "不详"));
-    const struct letter_sending s = {LETTER_BY_HAND, day_of_text("2024-07-01"),
-                                     .receipt = buf_bytes(&o.receipt)};
-    assert_ok(letter_record_sending(&o.desk, bytes_str(o.number), &s, &o.why));
+    const struct letter_dispatch_details s = {LETTER_BY_HAND, day_of_text("2024-07-01"),
+                                              .receipt = buf_bytes(&o.receipt)};
+    assert_ok(debtor_letter_record_dispatch(&o.desk, bytes_str(o.number), &s, &o.why));
     work_on(&o, "2024-07-02");
     assert_false(is_stopped_as_not_due(&o));
 }
@@ -389,9 +398,9 @@ static void no_letter_promises_what_it_cannot_save(void **state)
     assert_says(text_at_hand(&o, NOTICE_ROW_LETTER), "依法强制执行后仍不能履行的债务");
     assert_says(effect_at_hand(&o),
                 "- 收件人为一般保证人，本通知不能维持其保证责任：须在2025年9月3日");
-    const struct letter_sending s = {LETTER_BY_HAND, day_of_text("2025-08-25"),
-                                     .receipt = buf_bytes(&o.receipt)};
-    assert_ok(letter_record_sending(&o.desk, bytes_str(o.number), &s, &o.why));
+    const struct letter_dispatch_details s = {LETTER_BY_HAND, day_of_text("2025-08-25"),
+                                              .receipt = buf_bytes(&o.receipt)};
+    assert_ok(debtor_letter_record_dispatch(&o.desk, bytes_str(o.number), &s, &o.why));
     /* Of a general guarantee. */
     NEVER_SAYS("已在保证期间内主张保证责任",
                assert_null(strstr(effect_reached(&o), "已在保证期间内主张保证责任")));
@@ -408,11 +417,12 @@ static void a_gateways_report_counts_if_it_names_the_addressee(void **state)
     open_office_after_maturity(&o, state, "2024-11-25");
     record_guarantor(o.loan, "2024-03-01", JOINT);
     assert_string_equal(write_kind(&o, NOTICE_GUARANTOR), "new");
-    struct letter_sending s = {LETTER_BY_MESSAGE, day_of_text("2024-11-25"),
-                               .phone = BYTES_LIT("1540000")};
-    assert_int_equal(letter_record_sending(&o.desk, bytes_str(o.number), &s, &o.why), GZ_MALFORMED);
+    struct letter_dispatch_details s = {LETTER_BY_MESSAGE, day_of_text("2024-11-25"),
+                                        .phone = BYTES_LIT("1540000")};
+    assert_int_equal(debtor_letter_record_dispatch(&o.desk, bytes_str(o.number), &s, &o.why),
+                     GZ_MALFORMED);
     s.phone = BYTES_LIT("154 0000 0002");
-    assert_ok(letter_record_sending(&o.desk, bytes_str(o.number), &s, &o.why));
+    assert_ok(debtor_letter_record_dispatch(&o.desk, bytes_str(o.number), &s, &o.why));
     assert_says(text_at_hand(&o, NOTICE_ROW_MESSAGE), o.number);
     work_on(&o, "2024-11-27");
     /* A report about somebody else. */
@@ -435,9 +445,9 @@ static void another_sub_branch_has_no_part_in_a_letter(void **state)
     assert_string_equal(listed_states(&o), "");
     assert_int_equal(post_on(&o, "2024-07-01", "1098765432"), GZ_MISSING);
     assert_int_equal(rewrite_to(&o, NULL), GZ_MISSING);
-    assert_int_equal(letters_print(&o.desk, numbers, &pdf, &o.why), GZ_MISSING);
+    assert_int_equal(debtor_letters_print(&o.desk, numbers, &pdf, &o.why), GZ_MISSING);
     for (size_t i = 0; i < LETTERS_PRINT_MAX; i++) json_array_append_new(numbers, json_string("1"));
-    assert_int_equal(letters_print(&o.desk, numbers, &pdf, &o.why), GZ_MALFORMED);
+    assert_int_equal(debtor_letters_print(&o.desk, numbers, &pdf, &o.why), GZ_MALFORMED);
 }
 
 static void a_letter_is_not_printed_for_what_was_paid_meanwhile(void **state)
@@ -448,20 +458,21 @@ static void a_letter_is_not_printed_for_what_was_paid_meanwhile(void **state)
     assert_string_equal(write_kind(&o, NOTICE_DEMAND), "new");
     DEFER(json_unref) json_t *numbers = json_pack("[s]", o.number);
     record_guarantor(o.loan, "2024-03-01", JOINT);
-    assert_ok(letters_print(&o.desk, numbers, &pdf, &o.why));
+    assert_ok(debtor_letters_print(&o.desk, numbers, &pdf, &o.why));
     record_repayment(o.loan, "2024-07-01", "60000.00", "940.00", "");
-    assert_int_equal(letters_print(&o.desk, numbers, &pdf, &o.why), GZ_CONFLICT);
+    assert_int_equal(debtor_letters_print(&o.desk, numbers, &pdf, &o.why), GZ_CONFLICT);
     assert_says(keep_said(&o, buf_bytes(&o.why)), "林晓岚");
     assert_ok(post_on(&o, "2024-07-01", "1098765432")); /* it had left before */
-    assert_ok(letters_print(&o.desk, numbers, &pdf, &o.why));
+    assert_ok(debtor_letters_print(&o.desk, numbers, &pdf, &o.why));
 }
 
 static void a_damaged_letter_hides_no_other(void **state)
 {
     DEFER(office_fini) struct office o = {0};
     open_office_after_maturity(&o, state, "2024-07-01");
-    const struct notice_letter damaged = {id_of_loan(o.loan), .number = BYTES_LIT("TZ-1"),
-                                          .sealed = buf_bytes(&o.receipt), .state = LETTER_SENT};
+    const struct stored_debtor_notice_letter damaged = {
+        id_of_loan(o.loan), .number = BYTES_LIT("TZ-1"), .encrypted_text = buf_bytes(&o.receipt),
+        .state = LETTER_SENT};
     assert_ok(db_begin(o.l.db));
     assert_ok(notice_letter_add(o.l.db, &damaged));
     assert_ok(db_commit(o.l.db));

@@ -1,10 +1,10 @@
 /* The recovery report of a loan whose first suit A was withdrawn after a payment of 30.00, and
  * whose second suit B claims the remaining 72.00. */
-#include "app/litigation/report/recovery_report.h"
+#include "app/litigation/report/debt_recovery_report.h"
 
-#include "app/litigation/lists/suit_stage.h"
+#include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/history_fixture.h"
-#include "app/litigation/report/report_lines.h"
+#include "app/litigation/report/suit_report_totals.h"
 #include "app/litigation/sued_fixture.h"
 #include "store/litigation/suit_handover.h"
 
@@ -14,16 +14,16 @@
 static const struct date today = {2026, 4, 10};
 
 struct two_suits {
-    bool                  is_on_paper[2]; /* so that the suit's claim is unknown */
-    struct loan_history  *history;
-    struct reported_suit  suits[2], *list[2];
-    struct reported_suits all;
+    bool                        is_on_paper[2]; /* so that the suit's claim is unknown */
+    struct loan_history        *history;
+    struct suit_report_entry    suits[2], *list[2];
+    struct suit_report_snapshot all;
 };
 
 static void two_suits_fini(struct two_suits *x)
 {
     loan_history_free(&x->history);
-    reported_suits_fini(&x->all);
+    suit_report_snapshot_fini(&x->all);
 }
 
 static struct recovery_report_input read_suits(const char *events, struct two_suits *x)
@@ -47,17 +47,19 @@ static struct recovery_report_input read_suits(const char *events, struct two_su
     x->history = history_of_quoted(text);
     for (size_t i = 0; i < 2; i++) x->history->suits.all[i].is_entered = x->is_on_paper[i];
     for (size_t i = 0; i < 2; i++) {
-        const struct history_suit *suit = &x->history->suits.all[i];
-        struct case_bank_facts     facts;
-        figures[i] = (struct suit_figures){.fee = fee_status_of(x->history, suit, &no_rows)};
-        assert_ok(suit_stage_facts(x->history, suit->reference, today, &facts));
+        const struct suit_in_history    *suit = &x->history->suits.all[i];
+        struct case_status_known_to_bank facts;
+        figures[i] =
+            (struct suit_figures){.fee = court_fee_status_of_suit(x->history, suit, &no_rows)};
+        assert_ok(suit_stage_gather_facts(x->history, suit->reference, today, &facts));
         assert_ok(suit_figures_calculate(x->history, suit, &facts, today, &figures[i]));
     }
-    suit_figures_link_shared_debts(x->history, figures);
+    mark_suits_about_same_debt(x->history, figures);
     for (size_t i = 0; i < 2; i++) {
-        const struct history_suit *suit = &x->history->suits.all[i];
-        if (!suit->is_entered) suit_figures_set_claim(&figures[i], money_of_fen(claims[i]));
-        x->suits[i] = (struct reported_suit){
+        const struct suit_in_history *suit = &x->history->suits.all[i];
+        if (!suit->is_entered)
+            suit_figures_set_claimed_amount(&figures[i], money_of_fen(claims[i]));
+        x->suits[i] = (struct suit_report_entry){
             .reference = suit->reference,
             .groups = {[REPORT_BRANCH] = {"x", "x"}, [REPORT_OFFICER] = {suit->reference, ""}},
             .figures = figures[i],
@@ -65,7 +67,7 @@ static struct recovery_report_input read_suits(const char *events, struct two_su
             .fee_payments = suit->fee_entered.payments};
         x->list[i] = &x->suits[i];
     }
-    x->all = (struct reported_suits){.all = x->list, .n = 2};
+    x->all = (struct suit_report_snapshot){.all = x->list, .n = 2};
     return (struct recovery_report_input){&x->all, &nobody};
 }
 
@@ -84,8 +86,8 @@ static void each_event_counts_in_its_own_month(void **state)
     DEFER(two_suits_fini) struct two_suits x = {0};
     struct recovery_report                 r;
     (void)state;
-    assert_ok(recovery_report_of(read_suits(WITHDRAWN, &x),
-                                 (struct report_period){{2025, 12, 10}, {2026, 3, 31}}, &r));
+    assert_ok(recovery_report_build(read_suits(WITHDRAWN, &x),
+                                    (struct report_period){{2025, 12, 10}, {2026, 3, 31}}, &r));
     const struct recovery_report_lines months = r.lines[RECOVERY_BY_MONTH];
     assert_column(months, RECOVERY_CASH, "2025-12:3000 2026-01:0 2026-02:0 2026-03:3100 ");
     assert_column(months, RECOVERY_FEES, "2025-12:0 2026-01:300 2026-02:0 2026-03:200 ");
@@ -105,16 +107,16 @@ static void a_list_has_the_events_of_its_sum(void **state)
 {
     DEFER(two_suits_fini) struct two_suits x = {0};
     const struct recovery_report_input     from = read_suits(WITHDRAWN, &x);
-    struct recovery_sum_selector           sum = {
-                  {{2025, 12, 11}, today}, RECOVERY_INTEREST, RECOVERY_AXES, ""};
+    struct recovery_report_cell            sum = {
+                   {{2025, 12, 11}, today}, RECOVERY_INTEREST, RECOVERY_GROUPINGS_N, ""};
     struct recovery_event_list list;
     (void)state;
-    assert_ok(recovery_list_events_of_sum(from, sum, &list));
+    assert_ok(recovery_list_events_in_cell(from, sum, &list));
     assert_int_equal(list.n, 2);
     assert_int_equal(list.all[0].on.month, 4);
-    sum.axis = RECOVERY_BY_MONTH;
-    sum.key = "2026-03";
-    assert_ok(recovery_list_events_of_sum(from, sum, &list));
+    sum.grouping = RECOVERY_BY_MONTH;
+    sum.group_key = "2026-03";
+    assert_ok(recovery_list_events_in_cell(from, sum, &list));
     assert_int_equal(list.total.values[RECOVERY_CASH], 3100);
 }
 
@@ -123,7 +125,7 @@ static void two_pending_suits_about_one_debt_count_it_once(void **state)
     DEFER(two_suits_fini) struct two_suits x = {0};
     struct recovery_report                 r;
     (void)state;
-    assert_ok(recovery_report_of(read_suits("", &x), (struct report_period){today, today}, &r));
+    assert_ok(recovery_report_build(read_suits("", &x), (struct report_period){today, today}, &r));
     assert_int_equal(r.total.values[RECOVERY_OPEN], 2);
     assert_int_equal(r.total.values[RECOVERY_OWED], 3600);
     assert_int_equal(r.total.values[RECOVERY_RATE_BASE], 10000);
@@ -145,14 +147,14 @@ static void both_reports_agree_on_cash_and_rate(void **state)
         DEFER(two_suits_fini)
         struct two_suits x = {
             .is_on_paper = {cases[i].is_first_on_paper, cases[i].is_second_on_paper}};
-        struct recovery_report by_event;
-        struct report_line     by_filing;
-        assert_ok(recovery_report_of(read_suits(cases[i].events, &x),
-                                     (struct report_period){{2025, 1, 1}, today}, &by_event));
+        struct recovery_report     by_event;
+        struct report_group_totals by_filing;
+        assert_ok(recovery_report_build(read_suits(cases[i].events, &x),
+                                        (struct report_period){{2025, 1, 1}, today}, &by_event));
         assert_int_equal(by_event.total.values[RECOVERY_CASH], 6600);
         assert_int_equal(by_event.total.values[RECOVERY_RATE_CASH], cases[i].rate_cash);
         assert_int_equal(by_event.total.values[RECOVERY_RATE_BASE], cases[i].rate_base);
-        assert_ok(report_total_of(&x.all, &by_filing));
+        assert_ok(report_total_of_suits(&x.all, &by_filing));
         assert_int_equal(by_filing.values[SUIT_FIGURE_RECOVERED], 6600);
         assert_int_equal(by_filing.values[SUIT_FIGURE_PRICED_RECOVERED], cases[i].rate_cash);
         assert_int_equal(by_filing.values[SUIT_FIGURE_RATE_BASE], cases[i].rate_base);
@@ -194,15 +196,14 @@ static void cash_stays_with_the_officer_of_its_day(void **state)
     x.suits[1].id = b.suit.id;
     x.suits[1].officer_id = next.id;
     struct recovery_report r;
-    assert_ok(recovery_report_of(from, year, &r));
+    assert_ok(recovery_report_build(from, year, &r));
     const struct recovery_report_lines officers = r.lines[RECOVERY_BY_OFFICER];
     assert_column(officers, RECOVERY_CASH, "1:3100 B:500 ");
     assert_column(officers, RECOVERY_OPEN, "1:0 B:1 ");
     assert_string_equal(officers.all[0].group.name, "x");
     struct recovery_event_list list;
-    assert_ok(recovery_list_events_of_sum(
-        from, (struct recovery_sum_selector){year, RECOVERY_CASH, RECOVERY_BY_OFFICER, "1"},
-        &list));
+    assert_ok(recovery_list_events_in_cell(
+        from, (struct recovery_report_cell){year, RECOVERY_CASH, RECOVERY_BY_OFFICER, "1"}, &list));
     assert_int_equal(list.total.values[RECOVERY_CASH], 3100);
 }
 

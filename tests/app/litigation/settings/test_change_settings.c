@@ -1,5 +1,5 @@
 /* What the page holds goes before the file, for what it names and nothing else. */
-#include "app/litigation/settings/change_settings.h"
+#include "app/litigation/settings/change_suit_settings.h"
 
 #include "app/installed_fixture.h"
 #include "app/litigation/settings_shelf.h"
@@ -20,14 +20,14 @@ static json_t *json_of(const char *quoted)
 }
 
 struct desk {
-    struct litigation l;
-    json_t           *file;
-    struct buf        why;
+    struct litigation_context l;
+    json_t                   *file;
+    struct buf                why;
 };
 
 static void desk_fini(struct desk *d)
 {
-    settings_shelf_close(&d->l.shelf);
+    settings_shelf_close(&d->l.settings_store);
     json_decref(d->file);
     buf_fini(&d->why);
 }
@@ -38,10 +38,10 @@ static void open_desk(struct desk *d, struct installed_bank *b)
     if (d->file == NULL)
         d->file = json_of("{'branches':[{'lender':'甲分行','sub_branch':'一支行','court':'一法院'},"
                           "{'court':'总法院','terms':{'day_base':'365'}}]}");
-    settings_shelf_close(&d->l.shelf);
-    d->l = (struct litigation){.bank = &b->f.bank, .db = b->f.db};
-    assert_ok(settings_shelf_open(d->l.bank, d->l.db, d->file, &d->l.shelf));
-    d->l.settings = settings_shelf_now(d->l.shelf);
+    settings_shelf_close(&d->l.settings_store);
+    d->l = (struct litigation_context){.bank = &b->f.bank, .db = b->f.db};
+    assert_ok(settings_shelf_open(d->l.bank, d->l.db, d->file, &d->l.settings_store));
+    d->l.settings = settings_shelf_now(d->l.settings_store);
 }
 
 /* values may say "seen" and "all" too. */
@@ -62,9 +62,9 @@ static enum gz_err save_form(struct desk *d, const char *unit, const char *form,
                                               BYTES_LIT("换了"),
                                               clock_now()};
     d->why.n = 0;
-    const enum gz_err e = settings_change(&d->l, &c, &d->why);
+    const enum gz_err e = settings_apply_change(&d->l, &c, &d->why);
     assert_ok(buf_add_byte(&d->why, 0));
-    d->l.settings = settings_shelf_now(d->l.shelf);
+    d->l.settings = settings_shelf_now(d->l.settings_store);
     return e;
 }
 
@@ -72,8 +72,9 @@ static const char *value_of(const struct desk *d, const char *lender, const char
                             const char *path)
 {
     DEFER(json_unref) json_t *names = json_pack("{s:s, s:s}", "lender", lender, "sub_branch", unit);
-    const char               *text =
-        json_string_value(json_path_get(settings_row(d->l.settings, "branches", names), path));
+
+    const char *text = json_string_value(
+        json_path_get(settings_find_matching_row(d->l.settings, "branches", names), path));
     return text == NULL ? "" : text;
 }
 
@@ -150,16 +151,16 @@ static void the_house_of_the_loans_changes_whatever_the_file_says(void **state)
     DEFER(json_unref)
     json_t *places = json_of("[{'for':{'lender':'某行甲分行'}},{'for':{'template_id':'T'}}]");
     struct permission_request p = {
-        .role = ROLE_REVIEWER, .unit = "甲分行", .house = BYTES_LIT("某行假分行")};
+        .role = ROLE_REVIEWER, .unit = "甲分行", .head_branch = BYTES_LIT("某行假分行")};
     (void)state;
-    assert_true(settings_may_change(&p, places, json_path_get(places, "0/for")));
-    assert_true(settings_may_change(&p, places, json_path_get(places, "1/for")));
+    assert_true(settings_user_may_change(&p, places, json_path_get(places, "0/for")));
+    assert_true(settings_user_may_change(&p, places, json_path_get(places, "1/for")));
     (void)snprintf(p.unit, sizeof p.unit, "一支行");
-    assert_false(settings_may_change(&p, places, json_path_get(places, "0/for")));
-    assert_false(settings_may_change(&p, places, json_path_get(places, "1/for")));
-    assert_true(settings_may_change(&p, none, NULL));
+    assert_false(settings_user_may_change(&p, places, json_path_get(places, "0/for")));
+    assert_false(settings_user_may_change(&p, places, json_path_get(places, "1/for")));
+    assert_true(settings_user_may_change(&p, none, NULL));
     p.role = ROLE_OFFICER;
-    assert_false(settings_may_change(&p, none, NULL));
+    assert_false(settings_user_may_change(&p, none, NULL));
 }
 
 int main(int argc, char **argv)

@@ -1,5 +1,5 @@
 /* Whose word counts in a suit, and what is told of it. */
-#include "app/litigation/suit/suit_corrections.h"
+#include "app/litigation/suit/suit_manual_edits.h"
 
 #include "app/litigation/suit/compose_suit.h"
 #include "app/litigation/correction/correction_history.h"
@@ -97,7 +97,7 @@ static void expect_story(int64_t since_ms, const char *expected)
     DEFER(json_unref) json_t *rows = NULL, *wanted = json_quoted(expected);
     json_t                   *row;
     size_t                    i;
-    assert_ok(correction_history(NULL, NULL, mendings, since_ms, &rows));
+    assert_ok(correction_history_list(NULL, NULL, mendings, since_ms, &rows));
     json_array_foreach(rows, i, row) json_object_del(row, "at");
     assert_true(json_equal(rows, wanted));
 }

@@ -1,5 +1,5 @@
 /* Whom a suit names, from what the loan's records say of its parties. */
-#include "app/litigation/suit/suit_parties.h"
+#include "app/litigation/suit/suit_parties_from_records.h"
 
 #include "check.h"
 #include "host/json_ref.h"
@@ -48,7 +48,7 @@ static struct voucher_field surety[] = {FIELD("role", "抵押人"), FIELD("name"
 static void assert_parties(const struct voucher_record *records, size_t n, const char *said)
 {
     const struct loan_facts    f = {.rows = {.records_n = n, .records = records}};
-    DEFER(json_unref) json_t  *list = suit_defendants(&f);
+    DEFER(json_unref) json_t  *list = suit_defendants_from_records(&f);
     DEFER(buf_fini) struct buf all = {0};
     json_t                    *d;
     size_t                     i;
@@ -115,7 +115,7 @@ static void a_guarantors_record_says_what_he_has_promised(void **state)
                                               FIELD("guarantee.signed_on", "2026-01-05")};
     const struct voucher_record records[] = {PARTY(promised), PARTY(named)};
     const struct loan_facts     f = {.rows = {.records_n = COUNT_OF(records), .records = records}};
-    DEFER(json_unref) json_t   *list = suit_defendants(&f);
+    DEFER(json_unref) json_t   *list = suit_defendants_from_records(&f);
     DEFER(json_unref)
     json_t *wanted =
         json_quoted("{'mode':'general','months':null,'max':'9.00','signed_on':'2026-01-05'}");

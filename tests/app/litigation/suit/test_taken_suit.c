@@ -1,9 +1,9 @@
 /* What a suit says of which only the line is left. */
-#include "app/litigation/suit/recovered_suit.h"
+#include "app/litigation/suit/rebuild_suit_from_filing.h"
 
 #include <string.h>
 
-#include "app/loan/loan_claim.h"
+#include "app/loan/loan_claim_calculation.h"
 #include "check.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -20,12 +20,12 @@ static const char line[] =
 static void it_says_what_the_line_says(void **state)
 {
     DEFER(json_unref) json_t *said = json_loads(line, 0, NULL);
-    DEFER(json_unref) json_t *suit = recovered_suit_make(said, "青棠区人民法院");
+    DEFER(json_unref) json_t *suit = suit_rebuild_from_filing(said, "青棠区人民法院");
     const json_t             *defendants = json_object_get(suit, "defendants");
     const json_t             *result = json_object_get(suit, "result");
     struct money              daily;
     (void)state;
-    assert_true(suit_is_recovered(suit) && !suit_is_recovered(said));
+    assert_true(suit_is_rebuilt_from_filing(suit) && !suit_is_rebuilt_from_filing(said));
     assert_string_equal(json_member_str(json_object_get(suit, "contract"), "no"), "HT-1");
     assert_int_equal(json_array_size(defendants), 2); /* and no agent */
     assert_string_equal(json_member_str(json_array_get(defendants, 0), "role"), "borrower");
@@ -33,9 +33,10 @@ static void it_says_what_the_line_says(void **state)
     assert_string_equal(json_member_str(result, "total"), "1050.00");
     assert_string_equal(json_member_str(result, "compound"), "0.00");
     assert_string_equal(json_member_str(json_object_get(suit, "claim"), "cutoff"), "2027-01-01");
-    assert_ok(claim_daily_penalty(suit, &daily));
+    assert_ok(claim_calculate_daily_penalty(suit, &daily));
     assert_int_equal(money_fen(daily), 20); /* 1,000.00 at 7.2 % over 360 days */
-    assert_err(claim_daily_interest(suit, &daily), GZ_MALFORMED); /* it has no compound rate */
+    assert_err(claim_calculate_daily_interest(suit, &daily),
+               GZ_MALFORMED); /* it has no compound rate */
 }
 
 static void a_day_adds_compound_interest_too(void **state)
@@ -46,9 +47,9 @@ static void a_day_adds_compound_interest_too(void **state)
                   "penalty_rate", "6.525", "interest", "349.00", "compound_rate", "6.525");
     struct money daily;
     (void)state;
-    assert_ok(claim_daily_penalty(suit, &daily));
+    assert_ok(claim_calculate_daily_penalty(suit, &daily));
     assert_int_equal(money_fen(daily), 4350);
-    assert_ok(claim_daily_interest(suit, &daily));
+    assert_ok(claim_calculate_daily_interest(suit, &daily));
     assert_int_equal(money_fen(daily), 4356);
 }
 
@@ -58,11 +59,11 @@ static void what_the_line_does_not_say_is_left_out(void **state)
     DEFER(json_unref) json_t *said = json_loads(line, 0, NULL);
     DEFER(json_unref) json_t *bare = json_object();
     json_object_set_new(json_object_get(said, "elements"), "penalty_rate.2", json_string("9"));
-    DEFER(json_unref) json_t *suit = recovered_suit_make(said, "x");
-    DEFER(json_unref) json_t *none = recovered_suit_make(bare, "x");
+    DEFER(json_unref) json_t *suit = suit_rebuild_from_filing(said, "x");
+    DEFER(json_unref) json_t *none = suit_rebuild_from_filing(bare, "x");
     (void)state;
     assert_null(json_object_get(json_object_get(suit, "result"), "notes"));
-    assert_true(suit_is_recovered(none));
+    assert_true(suit_is_rebuilt_from_filing(none));
     assert_int_equal(json_array_size(json_object_get(none, "defendants")), 0);
 }
 

@@ -1,7 +1,7 @@
 import type { Dropped } from './dropped'
 import { ZipExtractor, listMembers } from './zip'
 
-/** Reads the archive that src/document/self_checking_page.c embeds in an HTML file. */
+/** Reads the archive that src/document/self_checking_html_page.c embeds in an HTML file. */
 
 export const EVIDENCE = '证据/'
 const MARK = /id="archive"\s*>/

@@ -3,91 +3,96 @@
 #include <stdio.h>
 
 #include "app/litigation/deadline/enforcement_progress.h"
-#include "app/litigation/filing/paper_seals.h"
-#include "app/litigation/history/judgment.h"
+#include "app/litigation/filing/document_seal_status.h"
+#include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/suit_progress.h"
-#include "app/litigation/motion/kinds/stored_paper.h"
+#include "app/litigation/motion/kinds/motion_document_json.h"
 #include "app/litigation/settings/suit_settings.h"
-#include "app/loan/loan_claim.h"
-#include "base/date_text.h"
+#include "app/loan/loan_claim_calculation.h"
+#include "base/chinese_date.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
-#include "host/json_object_of.h"
+#include "host/json_object_builder.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_type_conversions.h"
 
 void motion_builder_fini(struct motion_builder *d)
 {
-    json_t *owned[] = {d->form, d->values, d->basis, d->text, d->payments, d->found};
+    json_t *owned[] = {d->form, d->values, d->dependencies, d->text, d->payments, d->kind_data};
     for (size_t i = 0; i < COUNT_OF(owned); i++) json_decref(owned[i]);
-    court_file_fini(&d->file);
-    judged_debt_fini(&d->debt);
+    court_case_file_fini(&d->file);
+    judgment_debt_summary_fini(&d->debt);
     *d = (struct motion_builder){0};
 }
 
-/* --- the suit's progress ---------------------------------------------------------------------- */
+/* --- checking how far the suit has progressed ------------------------------------------------- */
 
-const struct loan_event *motion_last_event(const struct motion_builder *d, uint64_t kinds)
+const struct loan_event *motion_latest_suit_event(const struct motion_builder *d,
+                                                  uint64_t                     kind_mask)
 {
-    return suit_progress_last_event(d->m->history, d->m->suit->reference, kinds);
+    return suit_last_event_of_kinds(d->context->history, d->context->suit->reference, kind_mask);
 }
 
 bool motion_suit_is_decided(const struct motion_builder *d)
 {
-    const char *state = loan_history_suit(d->m->history, d->m->suit->reference)->state;
-    return judgment_is_known(d->m->history, d->m->suit->reference) ||
-           strcmp(state, court_state_name(COURT_CONCLUDED)) == 0;
+    const char *state =
+        loan_history_suit_by_reference(d->context->history, d->context->suit->reference)->state;
+    return suit_has_known_decision(d->context->history, d->context->suit->reference) ||
+           strcmp(state, court_filing_state_name(COURT_CONCLUDED)) == 0;
 }
 
-bool motion_day_is_past(const struct motion_builder *d, struct date day)
+bool motion_is_date_before_today(const struct motion_builder *d, struct date day)
 {
-    return day.year != 0 && date_to_days(day) < date_to_days(d->m->today);
+    return day.year != 0 && date_to_days(day) < date_to_days(d->context->today);
 }
 
 enum gz_err motion_check_suit_not_ended(struct motion_builder *d)
 {
-    if (suit_progress_ending_event(d->m->history, d->m->suit->reference) == NULL) return GZ_OK;
+    if (suit_event_ending_without_judgment(d->context->history, d->context->suit->reference) ==
+        NULL)
+        return GZ_OK;
     return refuse(d->why, GZ_CONFLICT, "本案在法院已了结：如需继续主张，请重新起诉");
 }
 
-/* --- the form --------------------------------------------------------------------------------- */
+/* --- adding fields to a motion's form --------------------------------------------------------- */
 
 /* The bank's seal is placed wherever the keyword SEAL_MARK appears in a document, so a form's
  * answers must not contain that keyword. */
-static enum gz_err check_no_seal_mark(struct form_value *v)
+static enum gz_err check_answer_has_no_seal_keyword(struct form_value *v)
 {
     if (memmem(v->text.p, v->text.n, SEAL_MARK, strlen(SEAL_MARK)) == NULL) return GZ_OK;
-    return form_refuse(v, "中请勿填写落款（盖章）：落款由系统在文末生成");
+    return form_reject_value(v, "中请勿填写落款（盖章）：落款由系统在文末生成");
 }
 
-enum gz_err motion_add_field(struct motion_builder *d, const struct form_field *f,
-                             const char *known)
+enum gz_err motion_add_form_field(struct motion_builder *d, const struct form_field *f,
+                                  const char *default_value)
 {
     struct form_field field = *f;
-    field.check = check_no_seal_mark;
-    field.known = known != NULL && known[0] != 0 ? known : NULL;
-    if (json_object_get(d->m->known, f->key) != NULL)
-        field.known = json_member_str(d->m->known, f->key);
-    TRY(json_append(json_object_get(d->form, "fields"), form_field_json(&field)));
+    field.check = check_answer_has_no_seal_keyword;
+    field.initial_value = default_value != NULL && default_value[0] != 0 ? default_value : NULL;
+    if (json_object_get(d->context->previous_answers, f->key) != NULL)
+        field.initial_value = json_member_str(d->context->previous_answers, f->key);
+    TRY(json_append(json_object_get(d->form, "fields"), form_field_to_json(&field)));
     if (d->answers == NULL) return GZ_OK;
-    DEFER(json_unref) json_t    *usual = json_pack("{s:s*}", f->key, field.known);
-    DEFER(form_fini) struct form form = {.body = usual, .today = d->day, .fonts = d->m->l->fonts};
+    DEFER(json_unref) json_t *usual = json_pack("{s:s*}", f->key, field.initial_value);
+    DEFER(form_fini)
+    struct form form = {.body = usual, .today = d->day, .fonts = d->context->l->fonts};
     if (json_object_get(d->answers, f->key) != NULL) form.body = d->answers;
     form_read_field(&form, &field);
     TRY(form.failure);
     const char *wrong = json_member_str(form.errors, f->key);
     if (wrong[0] == 0) return json_object_update(d->values, form.values) == 0 ? GZ_OK : GZ_MEMORY;
-    TRY(buf_add_all(d->why, d->is_misanswered ? "。" : "", wrong));
-    d->is_misanswered = true;
+    TRY(buf_add_all(d->why, d->has_invalid_answers ? "。" : "", wrong));
+    d->has_invalid_answers = true;
     return GZ_OK;
 }
 
-/* --- the basis -------------------------------------------------------------------------------- */
+/* --- the facts that a draft motion depends on ------------------------------------------------- */
 
-void motion_add_dependency(struct motion_builder *d, const char *what, json_t *value)
+void motion_depend_on_fact(struct motion_builder *d, const char *key, json_t *value)
 {
-    json_object_set_new(d->basis, what, value != NULL ? value : json_null());
+    json_object_set_new(d->dependencies, key, value != NULL ? value : json_null());
 }
 
 enum gz_err motion_read_payments(struct motion_builder *d)
@@ -95,10 +100,10 @@ enum gz_err motion_read_payments(struct motion_builder *d)
     DEFER(loan_claim_fini) struct loan_claim c = {0};
     DEFER(json_unref) json_t                *list = json_array();
     if (d->payments != NULL) return GZ_OK;
-    const enum gz_err counted = loan_claim_classify_records(d->m->facts, &c);
+    const enum gz_err counted = loan_claim_classify_records(d->context->facts, &c);
     if (counted != GZ_LIMIT) TRY(counted);
-    for (const struct loan_entry *e = c.counted.entries;
-         e < c.counted.entries + c.counted.entries_n; e++)
+    for (const struct loan_entry *e = c.calculation.entries;
+         e < c.calculation.entries + c.calculation.entries_n; e++)
         if (e->kind == LOAN_KIND_REPAYMENT && e->use == LOAN_USE_COUNTS)
             json_array_append_new(
                 list, json_pack("[o, I]", json_of_date(date_of_days(e->day)),
@@ -107,24 +112,25 @@ enum gz_err motion_read_payments(struct motion_builder *d)
     return GZ_OK;
 }
 
-enum gz_err motion_depend_on_payments(struct motion_builder *d)
+enum gz_err motion_depend_on_repayments(struct motion_builder *d)
 {
     TRY(motion_read_payments(d));
-    motion_add_dependency(d, "还款记录", json_incref(d->payments));
+    motion_depend_on_fact(d, "还款记录", json_incref(d->payments));
     return GZ_OK;
 }
 
-void motion_depend_on_plan(struct motion_builder *d)
+void motion_depend_on_repayment_plan(struct motion_builder *d)
 {
-    const int64_t mark = agreed_plan_version(&d->m->history->plan);
-    if (mark != 0) motion_add_dependency(d, "和解方案的履行情况", json_integer(mark));
+    const int64_t mark = agreed_plan_change_token(&d->context->history->plan);
+    if (mark != 0) motion_depend_on_fact(d, "和解方案的履行情况", json_integer(mark));
 }
 
-bool motion_depend_on_account(struct motion_builder *d)
+bool motion_depend_on_receiving_account(struct motion_builder *d)
 {
-    const struct branch_account a = suit_settings_account(d->m->l->settings, d->m->facts);
+    const struct branch_account a =
+        suit_settings_repayment_account(d->context->l->settings, d->context->facts);
     if (a.number.n == 0) return false;
-    motion_add_dependency(d, "收款账户",
+    motion_depend_on_fact(d, "收款账户",
                           json_pack("[o, o, o]", json_of_bytes(a.name), json_of_bytes(a.number),
                                     json_of_bytes(a.bank)));
     return true;
@@ -139,19 +145,19 @@ struct money motion_paid_since(const struct motion_builder *d, const char *day)
     return money_of_fen(sum);
 }
 
-/* --- the text --------------------------------------------------------------------------------- */
+/* --- building a motion's text and documents --------------------------------------------------- */
 
 void motion_add_reviewer_warning(struct motion_builder *d, json_t *sentence)
 {
     json_array_append_new(json_object_get(d->text, "notices"), sentence);
 }
 
-void motion_add_reviewer_figure(struct motion_builder *d, const char *name, json_t *before,
-                                json_t *after)
+void motion_add_key_figure_for_review(struct motion_builder *d, const char *name, json_t *old_value,
+                                      json_t *new_value)
 {
     json_array_append_new(
         json_object_get(d->text, "figures"),
-        json_pack("{s:s, s:o*, s:o}", "name", name, "before", before, "after", after));
+        json_pack("{s:s, s:o*, s:o}", "name", name, "before", old_value, "after", new_value));
 }
 
 void motion_set_filing_field(struct motion_builder *d, const char *member, json_t *value)
@@ -159,97 +165,102 @@ void motion_set_filing_field(struct motion_builder *d, const char *member, json_
     if (value != NULL) json_object_set_new(json_object_get(d->text, "line"), member, value);
 }
 
-enum gz_err motion_add_paper(struct motion_builder *d, const char *slot, json_t *paper)
+enum gz_err motion_add_document(struct motion_builder *d, const char *slot, json_t *document)
 {
     json_t     *papers = json_object_get(d->text, "papers");
-    const char *title = json_member_str(paper, "title"), *end = json_member_str(paper, "foot");
-    if (title[0] == 0) { /* A letter has its title and text in its first row. */
-        title = json_string_value(json_path_get(paper, "rows/0/0"));
-        end = json_string_value(json_path_get(paper, "rows/0/1"));
+    const char *title = json_member_str(document, "title"),
+               *end = json_member_str(document, "foot");
+    /* A document laid out as a letter has its title and text in its first row. */
+    if (title[0] == 0) {
+        title = json_string_value(json_path_get(document, "rows/0/0"));
+        end = json_string_value(json_path_get(document, "rows/0/1"));
     }
     json_t   *members = json_pack("{s:s, s:o, s:b}", "slot", slot, "name",
                                   json_sprintf("%02zu_%s.pdf", json_array_size(papers) + 1, title),
                                   "needs_seal", strstr(end, SEAL_MARK) != NULL);
-    const int failed = json_object_update_new(paper, members);
-    return (failed | json_array_append_new(papers, paper)) == 0 ? GZ_OK : GZ_MEMORY;
+    const int failed = json_object_update_new(document, members);
+    return (failed | json_array_append_new(papers, document)) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 /* For a sole trader, the court's data have only the owner's name, so the owner's other particulars
  * are copied from the bank's stored suit. */
-json_t *motion_defendants(const struct motion_builder *d)
+json_t *motion_defendants_for_template(const struct motion_builder *d)
 {
     json_t *list = json_deep_copy(json_object_get(d->file.parties, "defendants"));
     JSON_EACH(p, list)
         JSON_EACH(sued, json_object_get(d->file.sent, "defendants")) {
-            json_t *keeper = json_object_get(sued, "operator");
+            json_t *shop_operator = json_object_get(sued, "operator");
             if (json_member_is(sued, "credit_code", json_member_str(p, "id_number")) &&
                 json_member_is(json_object_get(p, "elements"), "representative",
-                               json_member_str(keeper, "name")))
-                json_object_set(p, "operator", keeper);
+                               json_member_str(shop_operator, "name")))
+                json_object_set(p, "operator", shop_operator);
         }
     return list;
 }
 
-enum gz_err motion_fill_template(const struct motion_builder *d, const char *form, json_t *facts,
-                                 json_t **out)
+enum gz_err motion_fill_template(const struct motion_builder *d, const char *template_name,
+                                 json_t *facts, json_t **out)
 {
     DEFER(json_unref) json_t   *all = facts;
-    const struct branch_account account = suit_settings_account(d->m->l->settings, d->m->facts);
-    const char *number = enforcement_case_number(d->m->history, d->m->suit->reference);
+    const struct branch_account account =
+        suit_settings_repayment_account(d->context->l->settings, d->context->facts);
+    const char *number = enforcement_case_number(d->context->history, d->context->suit->reference);
 
-    json_t *common =
-        JSON_OBJECT_OF(PUT("asked_on", d->day), PUT("defendants", motion_defendants(d)),
-                       PUT("enforcement_number", number), PUT("account_name", account.name),
-                       PUT("account_number", account.number), PUT("account_bank", account.bank));
+    json_t *common = JSON_OBJECT_OF(
+        PUT("asked_on", d->day), PUT("defendants", motion_defendants_for_template(d)),
+        PUT("enforcement_number", number), PUT("account_name", account.name),
+        PUT("account_number", account.number), PUT("account_bank", account.bank));
     if (json_object_update_new(all, common) != 0 ||
         json_object_update_missing(all, d->file.parties) != 0)
         return GZ_MEMORY;
-    return stored_paper_from_template(form, all, out);
+    return motion_document_from_template(template_name, all, out);
 }
 
-enum gz_err motion_add_templated_paper(struct motion_builder *d, const char *slot, const char *form,
-                                       json_t *facts)
+enum gz_err motion_add_templated_document(struct motion_builder *d, const char *slot,
+                                          const char *template_name, json_t *facts)
 {
     json_t *paper = NULL;
-    TRY(motion_fill_template(d, form, facts, &paper));
-    return motion_add_paper(d, slot, paper);
+    TRY(motion_fill_template(d, template_name, facts, &paper));
+    return motion_add_document(d, slot, paper);
 }
 
-/* --- display text ----------------------------------------------------------------------------- */
+/* --- formatting amounts and dates for display ------------------------------------------------- */
 
-struct display_text display_yuan(struct money m)
+struct formatted_amount_or_date format_yuan_for_display(struct money m)
 {
-    DEFER(buf_fini) struct buf grouped = {0};
-    struct display_text        s = {0};
+    DEFER(buf_fini) struct buf      grouped = {0};
+    struct formatted_amount_or_date s = {0};
     if (money_add_grouped(m, &grouped) == GZ_OK)
         (void)snprintf(s.text, sizeof s.text, "%.*s元", (int)grouped.n, (const char *)grouped.p);
     return s;
 }
 
-struct display_text display_day(struct date d)
+struct formatted_amount_or_date format_date_for_display(struct date d)
 {
-    struct display_text s = {"不详"};
+    struct formatted_amount_or_date s = {"不详"};
     if (d.year != 0) (void)snprintf(s.text, sizeof s.text, "%s", date_in_chinese(d).text);
     return s;
 }
 
-json_t *motion_describe_deadline(const char *front, const struct deadline *row)
+json_t *motion_describe_deadline(const char *prefix, const struct deadline *row)
 {
-    DEFER(wiped_buf_fini) struct buf says = {0};
-    if (deadline_describe(row, &says) != GZ_OK || buf_add_byte(&says, 0) != GZ_OK) return NULL;
-    if (row->state != DEADLINE_OVER && row->state != DEADLINE_DOUBTFUL)
-        return json_sprintf("%s%s。", front, (const char *)says.p);
-    return json_sprintf("%s%s，%s：%s。", front, (const char *)says.p,
-                        row->state == DEADLINE_OVER ? "已届满" : "可能已届满", row->words->loss);
+    DEFER(wiped_buf_fini) struct buf description = {0};
+    if (deadline_describe(row, &description) != GZ_OK || buf_add_byte(&description, 0) != GZ_OK)
+        return NULL;
+    if (row->state != DEADLINE_EXPIRED && row->state != DEADLINE_DOUBTFUL)
+        return json_sprintf("%s%s。", prefix, (const char *)description.p);
+    return json_sprintf("%s%s，%s：%s。", prefix, (const char *)description.p,
+                        row->state == DEADLINE_EXPIRED ? "已届满" : "可能已届满",
+                        row->wording->consequence);
 }
 
-json_t *motion_join_texts(const json_t *list, const char *member, const char *between)
+json_t *motion_join_texts(const json_t *list, const char *member, const char *separator)
 {
     DEFER(wiped_buf_fini) struct buf all = {0};
     const json_t                    *item;
     size_t                           i;
     json_array_foreach(list, i, item)
-        if (buf_add_all(&all, i > 0 ? between : "",
+        if (buf_add_all(&all, i > 0 ? separator : "",
                         member != NULL ? json_member_str(item, member) : json_string_value(item)) !=
             GZ_OK)
             return NULL;
@@ -271,8 +282,9 @@ json_t *strip_final_punctuation(const json_t *lines)
     return clauses;
 }
 
-json_t *motion_answer_as_clause(const struct motion_builder *d, const char *key)
+json_t *motion_form_answer_as_clause(const struct motion_builder *d, const char *field_name)
 {
-    DEFER(json_unref) json_t *clauses = strip_final_punctuation(json_object_get(d->values, key));
+    DEFER(json_unref)
+    json_t *clauses = strip_final_punctuation(json_object_get(d->values, field_name));
     return motion_join_texts(clauses, NULL, "，");
 }

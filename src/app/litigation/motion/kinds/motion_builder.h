@@ -1,114 +1,116 @@
-/* The interface between the motion workflow and each kind of motion. A kind has two steps. `ask`
- * refuses if the suit's stage allows no such motion, defines the form's fields, and notes the facts
- * that the motion depends on (its basis). Run alone, it yields the form, or shows whether a draft
- * is outdated. `write` then builds the text, which has the fields of motion_kind.h and these:
+/* Each kind of motion supplies two functions. `build_form` checks that the suit's stage allows the
+ * motion, defines the form's fields, and records the facts that the motion depends on. It also runs
+ * alone, to show the form or to detect an outdated draft. `write_text` then builds the motion's
+ * JSON, with the fields listed at motion_compose and these:
  *
- *   day, basis: the date of the draft, and its basis then
- *   papers: the documents (stored_paper.h), each with slot, name and needs_seal
- *   line: the filing's structured data; an item of evidence has its `id` */
+ * - day, basis: the draft's date, and the facts that it depended on that day
+ * - papers: the documents (motion_document_json.h), each with slot, name and needs_seal
+ * - line: the filing's structured data, in which each item of evidence has its "id" */
 #pragma once
-#include "app/litigation/judged/judged_debt.h"
-#include "app/litigation/motion/kinds/court_file.h"
-#include "app/form/form.h"
+#include "app/litigation/judged/judgment_debt_summary.h"
+#include "app/litigation/motion/kinds/court_case_file.h"
+#include "app/form/input_form.h"
 #include "base/money.h"
-#include "app/litigation/deadline/deadline_rows.h"
+#include "app/litigation/deadline/calculate_deadline_rows.h"
 
-/* The limits for a multi-line field that may fill several pages. */
+/* The length limits of a multi-line form field whose text may fill several printed pages. */
 #define MOTION_PAGES .max = 10000, .lines_max = 100
 
 struct motion_builder {
-    const struct motion_suit_context *m;
+    const struct motion_suit_context *context;
     /* The draft's date: today, or earlier when checking a stored draft. */
     struct date                       day;
     struct court_file                 file;
-    const json_t      *answers; /* the submitted form; NULL if only the form is wanted */
-    json_t            *form, *values, *basis, *text;
+    const json_t                *answers; /* the submitted form; NULL if only the form is wanted */
+    json_t                      *form, *values, *dependencies, *text;
     /* The loan's valid repayments, as pairs of date and fen: [["2026-03-02", 10000]]. */
-    json_t            *payments;
+    json_t                      *payments;
     /* Data that a kind of motion passes from building its form to writing its text. */
-    json_t            *found;
+    json_t                      *kind_data;
     /* The debt under the judgment, for an application for enforcement only. */
-    struct judged_debt debt;
-    struct buf        *why;
-    bool               is_misanswered;
+    struct judgment_debt_summary debt;
+    struct buf                  *why;
+    bool                         has_invalid_answers;
 };
 void motion_builder_fini(struct motion_builder *d); /* Use with DEFER. */
 
 struct motion_kind_definition {
-    const char *code, *title, *name; /* name: the button's label */
-    enum gz_err (*ask)(struct motion_builder *d);
-    enum gz_err (*write)(struct motion_builder *d);
+    const char *code, *title, *button_label;
+    enum gz_err (*build_form)(struct motion_builder *d);
+    enum gz_err (*write_text)(struct motion_builder *d);
 };
 extern const struct motion_kind_definition amendment_rules, evidence_rules, withdrawal_rules,
     preservation_rules, appeal_rules, enforcement_rules, settlement_rules, opinion_rules,
     reply_rules;
 
-/* --- helpers for `ask`; they take ownership of non-const JSON arguments ----------------------- */
+/* --- helpers for building a motion's form; they take ownership of non-const JSON -------------- */
 
-/* Returns the suit's latest event of one of the kinds in the bit mask `kinds`, or NULL. */
-const struct loan_event *motion_last_event(const struct motion_builder *d, uint64_t kinds);
+/* Returns the suit's latest event of one of the kinds in the bit mask `kind_mask`, or NULL. */
+const struct loan_event *motion_latest_suit_event(const struct motion_builder *d,
+                                                  uint64_t                     kind_mask);
 /* Whether the court has judged, settled or otherwise concluded the suit. */
 bool                     motion_suit_is_decided(const struct motion_builder *d);
 /* Whether `day` is before today. An absent date gives false. */
-bool                     motion_day_is_past(const struct motion_builder *d, struct date day);
+bool         motion_is_date_before_today(const struct motion_builder *d, struct date day);
 /* Returns GZ_CONFLICT if the suit was returned, refused, withdrawn or dismissed. */
-enum gz_err              motion_check_suit_not_ended(struct motion_builder *d);
-/* Adds a field to the form. If there are answers, puts its value into d->values or its error into
- * d->why. `known`, which may be NULL, is the default value. */
-enum gz_err              motion_add_field(struct motion_builder *d, const struct form_field *f,
-                                          const char *known);
+enum gz_err  motion_check_suit_not_ended(struct motion_builder *d);
+/* Adds a field to the motion's form. If the form was submitted, puts the field's value into
+ * d->values or its error into d->why. `default_value` may be NULL. */
+enum gz_err  motion_add_form_field(struct motion_builder *d, const struct form_field *f,
+                                   const char *default_value);
 /* Records a fact that the draft depends on, so that the draft becomes outdated when `value`
- * changes. Drafts store `what` as a key, so it must never be reworded; basis_label in motion_kind.c
- * gives its display text. */
-void         motion_add_dependency(struct motion_builder *d, const char *what, json_t *value);
+ * changes. Stored drafts contain `key`, so it must never be reworded; motion_kind_dispatch.c maps
+ * it to display text. */
+void         motion_depend_on_fact(struct motion_builder *d, const char *key, json_t *value);
 /* Reads the loan's repayments into d->payments, unless they are already there.
- * motion_depend_on_payments also makes the draft outdated when they change. */
+ * motion_depend_on_repayments also makes the draft outdated when they change. */
 enum gz_err  motion_read_payments(struct motion_builder *d);
-enum gz_err  motion_depend_on_payments(struct motion_builder *d);
+enum gz_err  motion_depend_on_repayments(struct motion_builder *d);
 /* Makes the draft outdated when the state of the loan's repayment plan, if any, changes. */
-void         motion_depend_on_plan(struct motion_builder *d);
+void         motion_depend_on_repayment_plan(struct motion_builder *d);
 /* Makes the draft outdated when the branch's account for receiving money changes. Returns false if
  * no such account is set. */
-bool         motion_depend_on_account(struct motion_builder *d);
+bool         motion_depend_on_receiving_account(struct motion_builder *d);
 /* Returns the sum of d->payments on or after `day` (YYYY-MM-DD). */
 struct money motion_paid_since(const struct motion_builder *d, const char *day);
 
-/* --- helpers for `write` ---------------------------------------------------------------------- */
+/* --- helpers for writing a motion's text ------------------------------------------------------ */
 
-void        motion_add_reviewer_warning(struct motion_builder *d, json_t *sentence);
-/* Adds a key figure for the reviewer, with its old and new value. `before` may be NULL. */
-void        motion_add_reviewer_figure(struct motion_builder *d, const char *name, json_t *before,
-                                       json_t *after);
+void motion_add_reviewer_warning(struct motion_builder *d, json_t *sentence);
+/* Adds a key figure for the reviewer, with its old and new value. `old_value` may be NULL. */
+void motion_add_key_figure_for_review(struct motion_builder *d, const char *name, json_t *old_value,
+                                      json_t *new_value);
 /* Sets a field of the filing's structured data. */
-void        motion_set_filing_field(struct motion_builder *d, const char *member, json_t *value);
+void motion_set_filing_field(struct motion_builder *d, const char *member, json_t *value);
 /* Adds a document to the motion, under the court's document category `slot`. The file name comes
  * from the document's title. */
-enum gz_err motion_add_paper(struct motion_builder *d, const char *slot, json_t *paper);
+enum gz_err motion_add_document(struct motion_builder *d, const char *slot, json_t *document);
 /* Returns a new array of the suit's defendants, in the format that motion templates take
- * (stored_paper_from_template). */
-json_t     *motion_defendants(const struct motion_builder *d);
-/* Fills in the document template `form` (stored_paper.h) with `facts` and with the facts common to
- * all motions, such as the court and the parties. *out is a new reference.
- * motion_add_templated_paper also adds the result to the motion's documents. */
-enum gz_err motion_fill_template(const struct motion_builder *d, const char *form, json_t *facts,
-                                 json_t **out);
-enum gz_err motion_add_templated_paper(struct motion_builder *d, const char *slot, const char *form,
-                                       json_t *facts);
+ * (motion_document_from_template). */
+json_t     *motion_defendants_for_template(const struct motion_builder *d);
+/* Fills in the document template `template_name` (motion_document_json.h) with `facts` and with the
+ * facts common to all motions, such as the court and the parties. *out is a new reference.
+ * motion_add_templated_document also adds the result to the motion's documents. */
+enum gz_err motion_fill_template(const struct motion_builder *d, const char *template_name,
+                                 json_t *facts, json_t **out);
+enum gz_err motion_add_templated_document(struct motion_builder *d, const char *slot,
+                                          const char *template_name, json_t *facts);
 
 /* Display text for an amount ("1,234.00元") or a date ("2026年3月2日"). */
-struct display_text {
+struct formatted_amount_or_date {
     char text[48];
 };
-struct display_text display_yuan(struct money m);
-struct display_text display_day(struct date d);
-/* Returns a new JSON string that describes a deadline (deadline_rows.h) and begins with `front`. */
-json_t             *motion_describe_deadline(const char *front, const struct deadline *row);
+struct formatted_amount_or_date format_yuan_for_display(struct money m);
+struct formatted_amount_or_date format_date_for_display(struct date d);
+/* Returns a new JSON string that describes a deadline (calculate_deadline_rows.h) and begins with
+ * `prefix`. */
+json_t *motion_describe_deadline(const char *prefix, const struct deadline *row);
 /* Joins the field `member` of each object in the list into a new JSON string. If `member` is NULL,
  * joins the list's strings. */
-json_t             *motion_join_texts(const json_t *list, const char *member, const char *between);
-/* Returns the form's answer to the field `key` as one clause of a sentence, or "" if there is no
- * answer. The result is a new reference. */
-json_t             *motion_answer_as_clause(const struct motion_builder *d, const char *key);
+json_t *motion_join_texts(const json_t *list, const char *member, const char *separator);
+/* Returns the form's answer to the field `field_name` as one clause of a sentence, or "" if there
+ * is no answer. The result is a new reference. */
+json_t *motion_form_answer_as_clause(const struct motion_builder *d, const char *field_name);
 /* Returns a new array of the lines without their final punctuation, for a template that adds its
  * own. */
-json_t             *strip_final_punctuation(const json_t *lines);
+json_t *strip_final_punctuation(const json_t *lines);

@@ -1,0 +1,234 @@
+#include "api/court/case_detail_page.h"
+
+#include "api/court/case_appeals_json.h"
+#include "api/court/judgment_orders_json.h"
+#include "api/court/settlement_request_json.h"
+#include "app/court/comparison/suit_evidence_comparison.h"
+#include "app/court/desk/case_next_steps.h"
+#include "app/court/desk/filing_history.h"
+#include "app/court/desk/manual_docket_entry.h"
+#include "app/court/desk/docket_entry_form.h"
+#include "app/court/desk/mainland_domicile_check.h"
+#include "app/court/desk/mediation_statement.h"
+#include "app/court/desk/follow_up_filings_view.h"
+#include "app/court/party/case_with_defendants.h"
+#include "base/chinese_date.h"
+#include "base/refusal.h"
+#include "host/json_object_builder.h"
+#include "host/json_ref.h"
+#include "litigation/case/settlement_request_replies.h"
+
+/* Returns the docket entry's date as a new reference, or NULL if `entry` is NULL. */
+static json_t *docket_entry_date_json(const struct docket_entry *entry)
+{
+    return entry == NULL ? NULL : json_of_date(docket_entry_event_date(entry));
+}
+
+/* Returns one party of the case as JSON. Its field "served_on" is the day on which the complaint
+ * was served or, once the case is decided, the decision. */
+static json_t *case_party_json(const struct decoded_suit *c, int party_number)
+{
+    const struct filed_party  *one = &c->filing.parties.all[party_number - 1];
+    const bool                 is_decided = c->status.progress.decision != NULL;
+    const struct docket_entry *served = court_case_find_entry_since_decision(
+        &c->status.progress, is_decided ? DOCKET_BIT(DECISION_SERVED) : DOCKET_BIT(SERVED),
+        party_number);
+    const struct docket_entry *last = court_case_find_entry_since_decision(
+        &c->status.progress,
+        DOCKET_BIT(SERVED) | DOCKET_BIT(SERVICE_FAILED) | DOCKET_BIT(DECISION_SERVED) |
+            DOCKET_BIT(FINAL_SERVED),
+        party_number);
+    struct date until;
+    const bool  may_appeal =
+        court_case_find_appeal_deadline(&c->status.progress, party_number, &until);
+    return JSON_OBJECT_OF(
+        PUT("place", json_integer(party_number)),
+        PUT("appeal_days",
+            json_integer(court_case_appeal_period_days(&c->status.progress, party_number))),
+        PUT("name", one->name), PUT("label", one->label), PUT("role", one->role_name),
+        PUT_IF(one->address[0] != 0, "address", one->address),
+        PUT_IF_ANY("served_on", docket_entry_date_json(served)),
+        PUT_IF_ANY("how", json_member_as_const(docket_entry_stored_json(c->status.stored, served),
+                                               "text")),
+        PUT_IF(docket_entry_has_code(last, DOCKET_BIT(SERVICE_FAILED)), "failed_on",
+               docket_entry_date_json(last)),
+        PUT_IF(may_appeal, "appeal_until", until),
+        PUT_IF_ANY("appealed_on", docket_entry_date_json(court_case_find_entry_since_decision(
+                                      &c->status.progress, DOCKET_BIT(APPEAL), party_number))),
+        PUT_IF_ANY("final_on", docket_entry_date_json(court_case_find_entry_since_decision(
+                                   &c->status.progress, DOCKET_BIT(FINAL_SERVED), party_number))));
+}
+
+static json_t *parties_json(const struct decoded_suit *c)
+{
+    json_t *list = json_array();
+    for (int place = 1; place <= c->status.progress.participants_n; place++)
+        if (court_case_has_party(&c->status.progress, place))
+            (void)json_array_append_new(
+                list, domicile_add_to_party_json(c, place, case_party_json(c, place)));
+    return list;
+}
+
+static bool is_finality_confirmation_due(const struct decoded_suit *c)
+{
+    return c->case_status.finality.stage == FINALITY_COMPUTED &&
+           first_party_with_unchecked_domicile(c) == 0 && c->waiting_appeals == 0 &&
+           date_to_days(c->case_status.finality.effective_on) <= date_to_days(c->today);
+}
+
+static uint64_t allowed_docket_codes(const struct decoded_suit *c)
+{
+    return staff_allowed_docket_codes(c->desk, c->suit, &c->status.progress);
+}
+
+static bool judge_may_enter_docket_code(const struct decoded_suit *c, uint64_t code)
+{
+    return account_role_allows(&c->desk->user, ACT_DESK_RULE) &&
+           (allowed_docket_codes(c) & code) != 0;
+}
+
+static json_t *case_decision_json(const struct decoded_suit *c)
+{
+    static const char *const        stages[] = {[FINALITY_UNSERVED] = "unserved",
+                                                [FINALITY_APPEALED] = "appealed",
+                                                [FINALITY_COMPUTED] = "computed",
+                                                [FINALITY_CONFIRMED] = "confirmed"};
+    const struct decision_finality *f = &c->case_status.finality;
+    const bool                      has_day = f->stage >= FINALITY_COMPUTED;
+    const bool awards = docket_entry_has_code(c->status.progress.decision, DOCKET_BIT(DECISION));
+    const int  days = court_case_days_to_pay_judgment(&c->status.progress);
+    if (c->status.progress.decision == NULL) return NULL;
+    return JSON_OBJECT_OF(
+        PUT("word", decoded_suit_decision_label(c)), PUT("is_enforceable", awards),
+        PUT("appeal_days", json_integer(court_case_appeal_period_days(&c->status.progress, 0))),
+        PUT("on", docket_entry_date_json(c->status.progress.decision)),
+        PUT_IF(days >= 0, "days", json_integer(days)),
+        PUT("is_final", court_case_is_unappealable(&c->status.progress)),
+        PUT("has_second",
+            (bool)(court_case_find_entry_since_decision(
+                       &c->status.progress, DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(FINAL_SERVED),
+                       0) != NULL)),
+        PUT("stage", stages[f->stage]), PUT_IF(has_day, "force_on", f->effective_on),
+        PUT_IF(awards && f->pay_by.year != 0, "pay_until", f->pay_by),
+        PUT("is_provisional", f->is_provisional),
+        PUT("can_confirm",
+            (bool)(is_finality_confirmation_due(c) && c->status.progress.state <= COURT_CONCLUDED &&
+                   judge_may_enter_docket_code(c, DOCKET_BIT(EFFECTIVE)))));
+}
+
+/* Returns the page's heading: the next step or, after a decision, whether the decision is final and
+ * if not, why. */
+static json_t *case_page_heading_json(const struct decoded_suit *c,
+                                      const struct next_step    *first_step)
+{
+    const struct decision_finality *f = &c->case_status.finality;
+    const char                     *word = decoded_suit_decision_label(c);
+    const int                       asked = first_party_with_unchecked_domicile(c);
+    const struct docket_entry      *refusal = settlement_find_standing_refusal(&c->status.progress);
+    if (refusal != NULL && c->status.progress.decision != NULL)
+        return json_sprintf("%s在调解书生效前反悔", decoded_suit_party_name(c, refusal->party));
+    for (int place = 1; place <= c->status.progress.participants_n; place++)
+        if (domicile_invalidates_effective_date(c, place))
+            return json_sprintf("生效日期待更正：%s在内地没有住所",
+                                decoded_suit_party_name(c, place));
+    if (f->stage >= FINALITY_COMPUTED && c->waiting_appeals != 0)
+        return json_string("被告逾期上诉，待法官决定是否准许");
+    if (f->stage == FINALITY_COMPUTED && asked != 0)
+        return json_sprintf("生效日期待定：请先确认%s在内地有无住所",
+                            decoded_suit_party_name(c, asked));
+    if (f->stage == FINALITY_UNSERVED)
+        return json_sprintf("%s尚未生效：未送达%s", word,
+                            decoded_suit_party_name(c, f->unserved_party));
+    if (f->stage == FINALITY_APPEALED) return json_sprintf("%s尚未生效：当事人已上诉", word);
+    if (f->stage == FINALITY_CONFIRMED)
+        return json_sprintf("%s已于%s生效", word, date_in_chinese(f->effective_on).text);
+    if (f->stage == FINALITY_COMPUTED)
+        return json_sprintf(is_finality_confirmation_due(c) ? "%s于%d月%d日生效，待法官确认"
+                                                            : "如无人上诉，%s于%d月%d日生效",
+                            word, f->effective_on.month, f->effective_on.day);
+    if (first_step == NULL) return json_string(court_filing_state_label(c->status.progress.state));
+    const struct date day = first_step->on;
+    if (first_step->kind == NEXT_HEARING)
+        return json_sprintf("%d月%d日 %s 开庭", day.month, day.day, first_step->at);
+    if (first_step->kind != NEXT_WAITING || day.year == 0) return json_string(first_step->text);
+    return json_sprintf("%s%d月%d日", first_step->text, day.month, day.day);
+}
+
+static enum gz_err add_docket_to_case_page(const struct decoded_suit *c, const json_t *policy,
+                                           json_t *page)
+{
+    json_t *docket =
+               filing_history_labelled_docket(&c->status, policy, c->filing.participants_json),
+           *entry;
+    size_t i;
+    TRY(json_put(page, "docket", docket));
+    const bool may_strike = (allowed_docket_codes(c) & DOCKET_BIT(STRUCK)) != 0;
+    json_array_foreach(docket, i, entry)
+        if (may_strike && !c->status.progress.docket.stored_entries[i].is_struck &&
+            docket_user_may_strike_entry(c->desk, &c->status.progress.docket, i))
+            (void)json_object_set_new(entry, "can_strike", json_true());
+    return filing_history_add_staff_details(c->desk, c->suit, docket);
+}
+
+static enum gz_err add_operative_part_to_case_page(const struct decoded_suit *c, json_t *page)
+{
+    DEFER(case_operative_part_fini) struct case_operative_part confirmed = {0};
+    if (case_operative_part_why_not_confirmable(c) != NULL) return GZ_OK;
+    TRY(case_operative_part_read(
+        c, docket_find_current_decision(&c->status.progress.docket).judgment_orders_entry,
+        &confirmed));
+    return json_put(
+        page, "operative",
+        JSON_OBJECT_OF(PUT("is_due", case_operative_part_is_due(c)),
+                       PUT("can_confirm", judge_may_enter_docket_code(c, DOCKET_BIT(OPERATIVE))),
+                       PUT_IF(confirmed.stored != NULL, "confirmed",
+                              judgment_orders_view_json(c, &confirmed.part, 0))));
+}
+
+static enum gz_err build_case_page_json(const struct decoded_suit *c, json_t **out)
+{
+    const struct bytes rules = court_rules_in_force_on(c->desk->court->rules, c->today)->text;
+    DEFER(json_unref) json_t                *policy = json_parse(rules);
+    DEFER(json_unref) json_t                *page = NULL, *requests = NULL, *records = NULL;
+    DEFER(next_steps_fini) struct next_steps next = {0};
+    const struct docket_form_case_context    entered = {&c->status.progress,
+                                                        c->filing.participants_json, c->today};
+    const unsigned                           barred =
+        account_role_allows(&c->desk->user, ACT_DESK_RULE) ? 0 : FORM_JUDGE_ONLY;
+    TRY(decoded_suit_summary_json(c, &page));
+    TRY(case_next_steps_list(c, &next));
+    TRY(follow_up_filings_json(c, policy, &requests));
+    TRY(add_docket_to_case_page(c, policy, page));
+    TRY(add_operative_part_to_case_page(c, page));
+    TRY(suit_repayment_review_json(c, &records));
+    json_t *members = JSON_OBJECT_OF(
+        PUT("version", c->suit->version),
+        PUT("state_label", court_filing_state_label(c->status.progress.state)),
+        PUT("heading", case_page_heading_json(c, next.all)), PUT("requests", json_incref(requests)),
+        PUT("records", json_incref(records)), PUT("parties", parties_json(c)),
+        PUT_IF_ANY("decision", case_decision_json(c)),
+        PUT("can_mediate", (bool)(mediation_statement_blocking_reason(c) == NULL &&
+                                  judge_may_enter_docket_code(c, DOCKET_BIT(DECISION)))),
+        PUT("forms", docket_available_forms_json(&entered, barred, allowed_docket_codes(c))),
+        PUT("progress", suit_stage_json(c->case_status.stage, DETAIL_NONE)));
+    if (json_object_update_new(page, members) != 0) return GZ_MEMORY;
+    *out = json_incref(page);
+    return GZ_OK;
+}
+
+enum gz_err case_page_build_json(const struct court_staff_context *d, struct bytes reference,
+                                 json_t **out, struct buf *why)
+{
+    DEFER(filing_row_fini) struct filing_row                     suit = {0};
+    DEFER(case_with_defendants_fini) struct case_with_defendants c = {0};
+    DEFER(json_unref) json_t                                    *settlement = NULL;
+    TRY(staff_find_accessible_filing(d, reference, &suit, why));
+    if (suit.parent_filing_id != 0)
+        return refuse(why, GZ_CONFLICT, "该申请属于另一案件：请打开原案");
+    TRY(case_with_defendants_load(&c, d, suit.id));
+    TRY(settlement_for_staff_json(&c, &settlement));
+    TRY(build_case_page_json(&c.decoded, out));
+    json_t *appeals = appeals_for_staff_json(&c);
+    if (appeals != NULL) TRY(json_put(*out, "appeals", appeals));
+    return settlement == NULL ? GZ_OK : json_put(*out, "settlement", json_incref(settlement));
+}

@@ -1,0 +1,11 @@
+/* The clerk's and judge's page of a case that has its case number. It shows the motions, who has
+ * been served the decision, the appeal deadlines, the date of finality and the docket forms. */
+#pragma once
+#include "app/court/court_staff_context.h"
+
+/* Builds the JSON of one case's page (schema Case in data/api/pages/court/).
+ * GZ_MISSING: this court has no filing with the reference.
+ * GZ_CONFLICT: several filers use the reference, or it names a follow-up filing and not a suit.
+ * GZ_DENIED: staff_find_accessible_filing refuses the user. */
+enum gz_err case_page_build_json(const struct court_staff_context *d, struct bytes reference,
+                                 json_t **out, struct buf *why);

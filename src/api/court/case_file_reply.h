@@ -1,9 +1,0 @@
-/* Sends a whole case as a single downloadable file, for court staff and defendants. */
-#pragma once
-#include "api/page_site.h"
-#include "app/court/party/party_case.h"
-
-/* Replies with the whole case as one downloadable file. `d` is the defendant who gets the copy, or
- * NULL for the court's copy (see case_html_write). */
-enum gz_err case_file_reply(const struct party_case *c, const struct case_defendant *d,
-                            struct page_call *call);

@@ -1,0 +1,107 @@
+#include "api/court/case_system_manual_tasks.h"
+
+#include "api/court/court_staff_commands.h"
+#include "api/page_form_upload.h"
+#include "app/court/case_system/suit_correction_sync.h"
+#include "app/court/case_system/court_document_fetch.h"
+#include "app/court/file_list/case_file_list.h"
+#include "app/court/filing/missing_case_documents.h"
+#include "base/refusal.h"
+#include "host/json_object_builder.h"
+#include "host/json_ref.h"
+#include "host/turn.h"
+
+static enum gz_err find_requested_suit(const struct court *court, struct db *db,
+                                       struct page_call *call, struct court_staff_context *desk,
+                                       struct filing_row *suit)
+{
+    const struct bytes name = {call->path_values[0].p,
+                               call->path_values[0].n + 1 + call->path_values[1].n};
+    *desk = (struct court_staff_context){
+        court, db, call->who, account_build_permission_request(&call->who, call->permit.act),
+        .now = call->now};
+    TRY(staff_find_accessible_filing(desk, name, suit, &call->why));
+    if (suit->parent_filing_id == 0) return GZ_OK;
+    return refuse(&call->why, GZ_CONFLICT, "该申请属于另一案件：请打开原案");
+}
+
+static enum gz_err list_files_awaiting_restriction(const struct court_staff_context *d,
+                                                   const struct filing_row *suit, json_t *out)
+{
+    DEFER(court_filer_fini) struct court_filer         filer = {0};
+    DEFER(case_file_items_fini) struct case_file_items items = {0};
+    TRY(court_filer_load_by_id(d->court, d->db, suit->filer_id, &filer));
+    TRY(case_file_items_read(d->db, &filer, suit->id, &items));
+    POOL_EACH(item, items)
+        if (item->row.is_restriction_pending)
+            TRY(json_append(out, JSON_OBJECT_OF(PUT("number", json_integer(item->row.number)),
+                                                PUT("name", item->name))));
+    return GZ_OK;
+}
+
+static enum gz_err build_case_system_tasks_json(const struct court_staff_context *d,
+                                                const struct filing_row *suit, json_t **out)
+{
+    DEFER(decoded_suit_fini) struct decoded_suit c = {0};
+    DEFER(json_unref) json_t                    *papers = json_array(), *unmarked = json_array();
+    struct case_system_sync_state                update;
+    struct unfetched_document                    paper = {0};
+    enum gz_err                                  e;
+    TRY(case_system_sync_get_state(d->db, suit->id, &update));
+    TRY(list_files_awaiting_restriction(d, suit, unmarked));
+    TRY(decoded_suit_init(&c, d, suit));
+    while ((e = next_missing_case_document(&c, &paper)) == GZ_OK)
+        TRY(json_append(papers, JSON_OBJECT_OF(PUT("id", paper.id), PUT("name", paper.name),
+                                               PUT("number", paper.case_system_id))));
+    if (e != GZ_MISSING) return e;
+    return json_assign_or_fail_if_null(
+        out,
+        JSON_OBJECT_OF(PUT("papers", json_incref(papers)), PUT("unmarked", json_incref(unmarked)),
+                       PUT_IF(update.needs_manual_update, "changes", update.change_count)));
+}
+
+static enum gz_err get_case_system_tasks(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct court_staff_api_context *s = ctx;
+    DB_SESSION(db, s->court->records->pool);
+    DEFER(filing_row_fini) struct filing_row suit = {0};
+    struct court_staff_context               desk;
+    TRY(find_requested_suit(s->court, db, call, &desk, &suit));
+    return build_case_system_tasks_json(&desk, &suit, answer);
+}
+
+static enum gz_err run_case_system_task(const struct court_staff_context *d, int64_t suit_id,
+                                        struct page_call *call)
+{
+    struct bytes pdf = {0};
+    if (json_member_is(call->body, "act", "corrected"))
+        return suit_correction_confirm_done_by_hand(
+            d, suit_id, json_member_int(call->body, "changes"), &call->why);
+    if (json_member_is(call->body, "act", "marked"))
+        return case_file_confirm_marked_restricted(d, suit_id, json_member_int(call->body, "item"),
+                                                   &call->why);
+    if (!json_member_is(call->body, "act", "upload"))
+        return refuse(&call->why, GZ_MALFORMED, "操作（act）须为 upload、corrected 或 marked");
+    (void)page_call_get_uploaded_file(call, "paper", 1, &pdf);
+    return missing_document_add_clerk_upload(d, suit_id, json_member_int(call->body, "paper"), pdf,
+                                             &call->why);
+}
+
+static enum gz_err post_case_system_task(void *ctx, struct page_call *call, json_t **answer)
+{
+    struct court_staff_api_context *s = ctx;
+    DB_SESSION(db, s->court->records->pool);
+    DEFER(filing_row_fini) struct filing_row suit = {0};
+    struct court_staff_context               desk;
+    TURN_TAKE(s->action_lock);
+    TRY(find_requested_suit(s->court, db, call, &desk, &suit));
+    TRY(run_case_system_task(&desk, suit.id, call));
+    TRY(filing_row_get_by_id(db, suit.id, &suit));
+    return build_case_system_tasks_json(&desk, &suit, answer);
+}
+
+const struct page_route case_system_page_routes[] = {
+    {"GET /api/cases/{organisation}/{reference}/case-system", get_case_system_tasks},
+    {"POST /api/cases/{organisation}/{reference}/case-system", post_case_system_task},
+};
+const size_t case_system_page_routes_n = COUNT_OF(case_system_page_routes);

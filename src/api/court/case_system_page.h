@@ -1,9 +1,0 @@
-/* The API for the work that a clerk does by hand when the exchange with the court's case management
- * system fails: uploading a missing document, and confirming a correction or an access restriction
- * (data/api/pages/court/case-system.json). */
-#pragma once
-#include "api/page_site.h"
-
-/* The handlers of these routes take a struct court_desk_site * as ctx. */
-extern const struct page_route case_system_page_routes[];
-extern const size_t            case_system_page_routes_n;

@@ -1,9 +1,0 @@
-/* Encodes the question whether a defendant is liable, with all the facts that a judge needs to
- * decide it in one step. */
-#pragma once
-#include "app/court/desk/case_award.h"
-
-/* Returns a new JSON object about one defendant's liability (schema Liability in
- * data/api/pages/court/contest.json), or NULL if out of memory. `issue` must be of the kind
- * ISSUE_LIABILITY. */
-json_t *contest_liability_json(const struct case_award *a, const struct issue *issue);

@@ -1,0 +1,49 @@
+/* The court staff's inbox: lists and counts of a court's filings. */
+#pragma once
+#include "app/court/court_staff_context.h"
+
+enum { DESK_LISTED_MAX = 1000 }; /* The most filings that one inbox list shows. */
+
+/* The inbox's views, as X(name, API name, Chinese label). A filing's view shows what must be done
+ * next, so it can differ from the filing's state: an approved filing stays "received" until its
+ * case number arrives. A registered suit's view depends on whether the user is a judge or a clerk.
+ * The last view overlaps the others: it lists filings with docket entries that were lost in a
+ * database restore and must be entered again. */
+#define INBOX_VIEWS(X)                                                                             \
+    X(DECIDE, "decide", "待审查")                                                                  \
+    X(SUPPLEMENT, "supplement", "待补正")                                                          \
+    X(APPROVED, "approved", "已同意立案，待分配案号")                                              \
+    X(NOTICE, "notice", "待发受理通知书")                                                          \
+    X(RULING, "ruling", "申请待裁定")                                                              \
+    X(ACCEPTED, "accepted", "已立案")                                                              \
+    X(CLOSED, "closed", "退回、移交裁定或撤回")                                                    \
+    X(TOLD, "told", "待补登")
+
+enum inbox_view {
+#define DESK_VIEW_ENUM(name, code, word) VIEW_##name,
+    INBOX_VIEWS(DESK_VIEW_ENUM)
+#undef DESK_VIEW_ENUM
+        INBOX_VIEW_COUNT
+};
+/* Finds the inbox view with this API name. GZ_MALFORMED: there is no such view. */
+enum gz_err inbox_view_of_name(const char *name, enum inbox_view *out);
+const char *inbox_view_name(enum inbox_view v);
+const char *inbox_view_label(enum inbox_view v);
+enum gz_err inbox_view_of_filing(const struct court_staff_context *d, const struct filing_row *f,
+                                 enum inbox_view *out);
+
+/* Counts the filings in each inbox view with pending work. The JSON keys are "decide",
+ * "supplement", "approved", "notice", "ruling" and "told" (docket entries to re-enter after a
+ * database restore). The key "today" counts the filings whose decision is due today or overdue. */
+enum gz_err inbox_view_counts_json(const struct court_staff_context *d, json_t **out);
+/* Selects the suits of one inbox view, optionally filtered by a text in a name or number. The view
+ * INBOX_VIEW_COUNT selects all views. */
+struct inbox_search {
+    enum inbox_view view;
+    struct bytes    text; /* The text to search for in names and numbers; empty for no filter. */
+    size_t          rows_max;
+};
+/* Appends the JSON {"filings":[…],"total"}, earliest deadline first. data/api/pages/court/
+ * describes the rows. */
+enum gz_err court_inbox_write_json(const struct court_staff_context *d,
+                                   const struct inbox_search *s, struct buf *out);

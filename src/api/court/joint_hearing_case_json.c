@@ -1,0 +1,122 @@
+#include "api/court/joint_hearing_case_json.h"
+
+#include "api/court/defendant_liability_json.h"
+#include "api/court/contested_case_page.h"
+#include "api/court/rulings_and_attendance_json.h"
+#include "app/court/desk/proposed_judgment.h"
+#include "app/court/desk/cases_heard_together.h"
+#include "host/json_object_builder.h"
+#include "host/json_ref.h"
+
+/* --- JSON for an undecided case: hearing attendance and the judge's findings ------------------ */
+
+/* Returns whether the judge may decide this issue without giving a reason. That holds for the
+ * issues of collateral and costs, unless a defendant disputes them. The software never suggests a
+ * finding on those two. */
+static bool is_decidable_without_reason(const struct case_dispute   *c,
+                                        const struct disputed_issue *issue)
+{
+    return (issue_is_about_dispute_topic(issue, TOPIC_GUARANTEE) ||
+            issue_is_about_dispute_topic(issue, TOPIC_COSTS)) &&
+           dispute_combined_defendants_stance(c, issue) != DEFENCE_OBJECTS;
+}
+
+static json_t *issue_with_finding_json(const struct case_award     *a,
+                                       const struct disputed_issue *issue)
+{
+    return JSON_OBJECT_OF(
+        PUT("key", issue->key), PUT("title", issue->title),
+        PUT("claims", plaintiff_claims_on_issue_json(a->dispute, issue)),
+        PUT_IF_ANY("remark", case_award_issue_outcome(a, issue)->remark),
+        PUT_IF_ANY("finding", json_incref(findings_json_for_issue(&a->findings, issue))));
+}
+
+static json_t *judgment_payment_terms_json(const struct proposed_judgment *j)
+{
+    return JSON_OBJECT_OF(
+        PUT("days", json_integer(j->choices.days_to_pay)),
+        PUT("direct", j->choices.is_fee_paid_to_plaintiff),
+        PUT_IF(j->choices.court_fee > 0, "fee", money_of_fen(j->operative_part.sums.fee)),
+        PUT("total", money_of_fen((int64_t)j->award.award.total)));
+}
+
+static enum gz_err add_findings_for_judge(const struct case_dispute *c, json_t *page)
+{
+    DEFER(proposed_judgment_fini) struct proposed_judgment j = {0};
+    TRY(proposed_judgment_calculate(c, &j));
+    for (const struct disputed_issue *issue = c->issues; issue < c->issues + c->issues_n; issue++) {
+        const enum issue_outcome_source source = case_award_issue_outcome(&j.award, issue)->source;
+        if (source != OUTCOME_OPEN && source != OUTCOME_FOUND) continue;
+        if (issue->kind == ISSUE_LIABILITY)
+            TRY(json_append(json_object_get(page, "liabilities"),
+                            defendant_liability_json(&j.award, issue)));
+        else if (is_decidable_without_reason(c, issue))
+            TRY(json_append(json_object_get(page, "topics"),
+                            issue_with_finding_json(&j.award, issue)));
+    }
+    if (j.is_ready && j.has_operative_part)
+        TRY(json_put(page, "draft", judgment_payment_terms_json(&j)));
+    return json_put(page, "obstacles", proposed_judgment_obstacles_json(&j));
+}
+
+static enum gz_err add_attendance_and_findings(const struct case_dispute *c, json_t *page)
+{
+    json_t *attendance = NULL;
+    TRY(attendance_page_build_json(&c->court_case, &attendance));
+    TRY(json_put(page, "attendance", attendance));
+    if (account_role_allows(&c->court_case.desk.user, ACT_DESK_FIND) &&
+        !staff_court_is_appeal_court_for(&c->court_case.desk, &c->court_case.suit))
+        return add_findings_for_judge(c, page);
+    return json_put(page, "obstacles", json_incref(json_object_get(attendance, "obstacles")));
+}
+
+/* --- JSON for a decided case: the judgment and its service on the parties --------------------- */
+
+static json_t *decision_service_dates_json(const struct decoded_suit *c)
+{
+    json_t *list = json_array();
+    POOL_EACH(party, c->filing.parties) {
+        if (!court_case_has_party(&c->status.progress, party->position)) continue;
+        const struct docket_entry *served = court_case_find_entry_since_decision(
+            &c->status.progress, DOCKET_BIT(DECISION_SERVED), party->position);
+        (void)json_array_append_new(
+            list,
+            JSON_OBJECT_OF(PUT("party", json_integer(party->position)), PUT("label", party->label),
+                           PUT("role", party->role_name),
+                           PUT_IF(served != NULL, "served_on", docket_entry_event_date(served))));
+    }
+    return list;
+}
+
+static json_t *entered_judgment_json(const struct decoded_suit *c,
+                                     const struct docket_entry *judgment)
+{
+    const struct docket *docket = &c->status.progress.docket;
+    return JSON_OBJECT_OF(
+        PUT("on", docket_entry_event_date(judgment)),
+        PUT("has_paper", (bool)(docket_decision_pdf_entry(c->status.stored, docket) != NULL)),
+        PUT("is_confirmed",
+            (bool)(docket_find_current_decision(docket).judgment_orders_entry != NULL)),
+        PUT("parties", decision_service_dates_json(c)));
+}
+
+enum gz_err joint_hearing_case_build_json(const struct case_dispute *c, json_t **out)
+{
+    DEFER(json_unref) json_t  *page = NULL;
+    const struct decoded_suit *open = &c->court_case.decoded;
+    const struct docket       *docket = &open->status.progress.docket;
+    const enum hearing_stage   stage = hearing_stage_of_case(open);
+    TRY(decoded_suit_summary_json(open, &page));
+    json_t *members = JSON_OBJECT_OF(
+        PUT("plaintiffs", filing_content_party_names(&open->filing, CASE_PLAINTIFF)),
+        PUT("stage", hearing_stage_name(stage)),
+        PUT("is_colleagues", case_is_assigned_to_other_judge(open->desk, docket)),
+        PUT("obstacles", json_array()), PUT("liabilities", json_array()),
+        PUT("topics", json_array()),
+        PUT_IF(stage == HEARING_STAGE_JUDGED || stage == HEARING_STAGE_DONE, "judgment",
+               entered_judgment_json(open, docket_find_current_judgment(docket))));
+    if (json_object_update_new(page, members) != 0) return GZ_MEMORY;
+    if (stage <= HEARING_STAGE_HEARD) TRY(add_attendance_and_findings(c, page));
+    *out = json_incref(page);
+    return GZ_OK;
+}

@@ -1,0 +1,129 @@
+#include "api/court/joint_hearing_page.h"
+
+#include "api/court/staff_case_list.h"
+#include "api/court/court_staff_commands.h"
+#include "api/court/joint_hearing_case_json.h"
+#include "api/court/judgment_drafts_zip.h"
+#include "api/page_form_upload.h"
+#include "app/audit_note.h"
+#include "app/court/desk/match_judgment_to_case.h"
+#include "base/refusal.h"
+#include "host/json_object_builder.h"
+#include "host/json_ref.h"
+#include "host/turn.h"
+
+static struct court_staff_context staff_context_of_call(const struct court_staff_api_context *s,
+                                                        struct db *db, const struct page_call *call)
+{
+    return (struct court_staff_context){
+        s->court, db, call->who, account_build_permission_request(&call->who, call->permit.act),
+        .now = call->now};
+}
+
+static enum gz_err get_cases_by_hearing_stage(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct court_staff_api_context *s = ctx;
+    DB_SESSION(db, s->court->records->pool);
+    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    return case_list_by_hearing_stage(&d, answer);
+}
+
+static enum gz_err get_joint_hearing_case(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct court_staff_api_context *s = ctx;
+    DB_SESSION(db, s->court->records->pool);
+    DEFER(filing_row_fini) struct filing_row suit = {0};
+    DEFER(dispute_fini) struct case_dispute  c = {0};
+    const struct court_staff_context         d = staff_context_of_call(s, db, call);
+    const struct bytes                       name = {
+                              call->path_values[0].p,
+                              call->path_values[0].n + 1 + call->path_values[1].n,
+    };
+    TRY(staff_find_accessible_filing(&d, name, &suit, &call->why));
+    if (suit.parent_filing_id != 0)
+        return refuse(&call->why, GZ_CONFLICT, "该申请属于另一案件：请打开原案");
+    TRY(dispute_load(&c, &d, suit.id));
+    return joint_hearing_case_build_json(&c, answer);
+}
+
+static enum gz_err load_joint_hearing_from_request(const struct court_staff_api_context *s,
+                                                   struct page_call                     *call,
+                                                   struct cases_heard_together          *out)
+{
+    DB_SESSION(db, s->court->records->pool);
+    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    return cases_heard_together_load(&d, json_object_get(call->body, "cases"), out, &call->why);
+}
+
+static enum gz_err post_judgment_drafts_zip(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct court_staff_api_context *s = ctx;
+    DB_SESSION(db, s->court->records->pool);
+    DEFER(cases_heard_together_fini) struct cases_heard_together sitting = {0};
+    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    (void)answer;
+    TRY(cases_heard_together_load(&d, json_object_get(call->body, "cases"), &sitting, &call->why));
+    TRY(judgment_drafts_write_zip(&d, &sitting, &call->reply->body, &call->why));
+    call->reply->status = 200;
+    call->reply->content_type = "application/zip";
+    return GZ_OK;
+}
+
+static enum gz_err enter_sealed_judgment(struct court_staff_api_context *s,
+                                         struct court_staff_context *d, struct page_call *call,
+                                         const struct decided_suit_context *judged, json_t **answer)
+{
+    DEFER(json_unref) json_t  *status = NULL;
+    DEFER(buf_fini) struct buf name = {0};
+    const json_t              *on = json_object_get(call->body, "on");
+    DEFER(json_unref)
+    json_t *docket_fields = JSON_OBJECT_OF(
+        PUT("code", "decision"), PUT("result", "judgment"),
+        PUT_IF_ANY("on", judged->reported_on.year != 0 ? json_of_date(judged->reported_on)
+                                                       : json_deep_copy(on)),
+        PUT("reason", judged->is_unusual ? json_member_str(call->body, "reason") : ""));
+    TRY(buf_add_all(&name, judged->organisation, "/", judged->suit->reference));
+    struct staff_action_request o = {.action = "docket",
+                                     .reference = buf_bytes(&name),
+                                     .docket_fields = docket_fields,
+                                     .can_give_reason = true};
+    (void)page_call_get_uploaded_file(call, "paper", 1, &o.pdf);
+    audit_note_add_filing(judged->suit->reference, judged->suit->id);
+    TURN_TAKE(s->action_lock);
+    TRY(docket_fields == NULL ? GZ_MEMORY
+                              : court_staff_run_filing_action(s, d, &o, &status, &call->why));
+    return json_assign_or_fail_if_null(answer,
+                                       json_pack("{s:s, s:s}", "organisation", judged->organisation,
+                                                 "reference", judged->suit->reference));
+}
+
+/* Enters an uploaded, sealed judgment in its case's docket. Entering it sends the PDF to the
+ * plaintiff at once, so the judge is warned if the PDF is still a draft. */
+static enum gz_err post_sealed_judgment(void *ctx, struct page_call *call, json_t **answer)
+{
+    struct court_staff_api_context                              *s = ctx;
+    DEFER(cases_heard_together_fini) struct cases_heard_together sitting = {0};
+    struct bytes                                                 pdf = {0};
+    struct uploaded_judgment_pdf                                 paper;
+    struct decided_suit_context                                  judged;
+    TRY(load_joint_hearing_from_request(s, call, &sitting));
+    if (!page_call_get_uploaded_file(call, "paper", 1, &pdf))
+        return refuse(&call->why, GZ_MALFORMED, "未收到文件或文件为空：请选择判决书的 PDF");
+    TRY(uploaded_judgment_read(pdf, &paper, &call->why));
+    DB_SESSION(db, s->court->records->pool);
+    struct court_staff_context d = staff_context_of_call(s, db, call);
+    TRY(uploaded_judgment_find_case(&d, &sitting, &paper, &judged, &call->why));
+    if (paper.heading.is_draft && !json_member_flag(call->body, "despite_draft"))
+        return page_write_problem(
+            call->reply, 409, "draft",
+            BYTES_LIT("文书仍有“草稿”或“【请补充】”字样：请改传已盖章的正式文书"), NULL);
+    return enter_sealed_judgment(s, &d, call, &judged, answer);
+}
+
+const struct page_route sitting_page_routes[] = {
+    {"GET /api/judgments", get_cases_by_hearing_stage},
+    {"GET /api/cases/{organisation}/{reference}/sitting", get_joint_hearing_case},
+    {"POST /api/judgments/drafts", post_judgment_drafts_zip},
+    {"POST /api/judgments/sealed", post_sealed_judgment},
+};
+const size_t sitting_page_routes_n = COUNT_OF(sitting_page_routes);

@@ -1,0 +1,40 @@
+/* Offers a file in alternative forms for browsers embedded in apps, which can neither display a PDF
+ * nor save what a script has fetched. Every GET route for downloading a file or an archive accepts
+ * these queries (data/api/file-views.json):
+ *
+ *   ?view=facts&name=TITLE: the type, name and number of pages, and a download token
+ *   ?view=page&page=N: that page of a PDF, as a JPEG
+ *   ?view=download&name=TITLE&token=TOKEN: the file as an attachment, without a cookie
+ *
+ * The route's handler and access check run for each view. The handler must put the file into the
+ * reply's body. */
+#pragma once
+#include "api/page_site.h"
+
+enum file_view_kind {
+    FILE_VIEW_NONE, /* The route's normal response. */
+    FILE_VIEW_INFO,
+    FILE_VIEW_PAGE,
+    FILE_VIEW_DOWNLOAD,
+    FILE_VIEW_UNKNOWN
+};
+enum file_view_kind file_view_requested_kind(enum route_listener        listener,
+                                             const struct http_request *r);
+
+struct file_view_request {
+    enum file_view_kind         kind;
+    enum route_listener         listener;
+    const struct login_session *session; /* NULL if the route needs no sign-in. */
+    /* The length in bytes of the reply's headers before the route's handler ran. */
+    size_t                      original_headers_size;
+};
+/* Replaces the file in call->reply with the requested view, or with a refusal. A reply other than
+ * 200 is left unchanged. */
+enum gz_err file_view_apply_to_reply(const struct file_view_request *v, struct page_call *call);
+/* Replaces a PDF in the reply with its description (?view=facts) or with one page as an image
+ * (?view=page), if the query asks for that. The staff's web pages need this because they may not
+ * embed a PDF in a frame. */
+enum gz_err file_view_preview_pdf_reply(enum route_listener listener, struct page_call *call);
+/* Replaces a JSON error with its plain-text message, because a browser displays the response to a
+ * failed download verbatim. */
+enum gz_err file_view_error_to_plain_text(struct http_reply *reply);

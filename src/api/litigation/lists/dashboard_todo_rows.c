@@ -1,0 +1,256 @@
+#include "api/litigation/lists/dashboard_todo_rows.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "app/litigation/lists/todo_row_text.h"
+#include "app/litigation/lists/compliance_todos.h"
+#include "base/refusal.h"
+#include "base/text.h"
+#include "base/wiped_buf.h"
+#include "host/json_object_builder.h"
+#include "host/json_ref.h"
+
+static const struct {
+    const char *name, *title;
+} groups[TODO_GROUPS_N] = {
+#define TODO_GROUP_ROW(constant, name, title) {name, title},
+    TODO_GROUPS(TODO_GROUP_ROW)
+#undef TODO_GROUP_ROW
+};
+
+/* --- parsing the query parameters that filter the to-do list ---------------------------------- */
+
+enum gz_err todo_owner_filter_parse(const char *text, enum todo_owner_filter *out, struct buf *why)
+{
+    static const char *const names[] = {
+        [SHOW_MINE] = "mine", [SHOW_ALL] = "all", [SHOW_NONE] = "none"};
+    for (*out = SHOW_MINE; *out < COUNT_OF(names); ++*out)
+        if (text == NULL || strcmp(text, names[*out]) == 0) return GZ_OK;
+    return refuse(why, GZ_MALFORMED, "duties 请写 mine、all 或 none");
+}
+
+static enum gz_err parse_limit_parameter(const struct http_request *r, const char *name,
+                                         uint64_t *out, struct buf *why)
+{
+    const char *text = http_query(r, name);
+    if (text == NULL || text_to_u64(bytes_str(text), TODO_LISTED_MAX, out) == GZ_OK) return GZ_OK;
+    return refusef(why, GZ_MALFORMED, "%s 请写 0 至 %d 的整数", name, TODO_LISTED_MAX);
+}
+
+enum gz_err todo_display_options_parse(const struct http_request   *r,
+                                       struct todo_display_options *out, struct buf *why)
+{
+    const char *on = http_query(r, "on"), *open = http_query(r, "open");
+    *out = (struct todo_display_options){.expanded_row_key = open == NULL ? "" : open,
+                                         .max_rows = TODO_ROWS_LISTED,
+                                         .max_loans = TODO_LOANS_LISTED};
+    TRY(todo_owner_filter_parse(http_query(r, "duties"), &out->owner_filter, why));
+    TRY(parse_limit_parameter(r, "rows", &out->max_rows, why));
+    TRY(parse_limit_parameter(r, "loans", &out->max_loans, why));
+    if (on == NULL || date_decode(bytes_str(on), &out->due_on) == GZ_OK) return GZ_OK;
+    return refuse(why, GZ_MALFORMED, "日期格式应为 2026-12-01");
+}
+
+/* --- grouping to-do items into rows and encoding them as JSON --------------------------------- */
+
+void todo_row_key(const struct todo_item *d, char out[TODO_KEY_SIZE])
+{
+    (void)snprintf(out, TODO_KEY_SIZE, "%s.%s.%04d%02d%02d.%s", groups[d->group].name, d->code,
+                   d->due_on.year, d->due_on.month, d->due_on.day, d->next_step->key);
+}
+
+void todo_item_key(const struct todo_item *d, char out[TODO_KEY_SIZE])
+{
+    todo_row_key(d, out);
+    const size_t n = strlen(out);
+    (void)snprintf(out + n, TODO_KEY_SIZE - n, ".%lld", (long long)d->loan_id);
+}
+
+struct todo_item_and_row_counts todo_count_between_days(const struct todo_list *l,
+                                                        enum todo_owner_filter  filter,
+                                                        int64_t first_day, int64_t last_day)
+{
+    const struct todo_item         *counted = NULL;
+    struct todo_item_and_row_counts n = {0};
+    for (size_t i = 0; i < todo_list_size(l); i++) {
+        const struct todo_item *d = todo_list_at(l, i);
+        if (!todo_has_due_date(d) || (filter != SHOW_ALL && !d->is_mine)) continue;
+        const int64_t day = date_to_days(d->due_on);
+        if (day < first_day || day > last_day) continue;
+        n.items++;
+        n.rows += counted == NULL || !todos_share_display_row(counted, d);
+        counted = d;
+    }
+    return n;
+}
+
+/* Sets the row's field `member` to the string at offset `text_offset` of the to-do list's text
+ * buffer. Offset 0 is the empty string, and omits the field. */
+static void set_json_field_to_todo_text(json_t *row, const char *member, const struct todo_list *l,
+                                        size_t text_offset)
+{
+    if (text_offset != 0)
+        json_object_set_new(row, member, json_string(todo_list_text_at(l, text_offset)));
+}
+
+static void set_todo_row_totals(const struct todo_display_row *r, json_t *row)
+{
+    struct money sum = {0};
+    struct date  since = r->first_item->since;
+    size_t       at_stake = 0;
+    const char  *label = NULL;
+    for (const struct todo_item *d = r->first_item; d < r->first_item + r->n; d++) {
+        (void)(money_add(sum, d->amount, &sum) == GZ_OK);
+        if (money_fen(d->amount) != 0) label = d->amount_label;
+        at_stake += d->rights_at_risk_n;
+        if (d->since.year != 0 && (since.year == 0 || date_to_days(d->since) < date_to_days(since)))
+            since = d->since;
+    }
+    json_object_set_new(row, "at_stake", json_integer((json_int_t)at_stake));
+    if (money_fen(sum) != 0) {
+        json_object_set_new(row, "amount", json_of_money(sum));
+        json_object_set_new(row, "amount_label", json_string(label));
+    }
+    if (since.year != 0) json_object_set_new(row, "since", json_of_date_or_null(since));
+}
+
+/* Sets the row's assignee. The row counts as unassigned if any of its items is. */
+static void set_todo_row_assignee(const struct todo_display_row *r, json_t *row)
+{
+    const int64_t first = r->first_item->assignee;
+    size_t        unowned = 0, of_others = 0;
+    for (const struct todo_item *d = r->first_item; d < r->first_item + r->n; d++) {
+        unowned += d->assignee == 0 && !d->is_for_whole_role;
+        of_others += d->assignee != first;
+    }
+    json_t *owner = first == 0 || unowned > 0
+                        ? json_null()
+                        : json_sprintf("%s%s", todo_assignee_cache_name(&r->list->assignees, first),
+                                       of_others > 0 ? "等" : "");
+    json_object_set_new(row, "owner", owner);
+    json_object_set_new(row, "owner_id", json_integer(of_others > 0 ? 0 : first));
+    json_object_set_new(row, "unowned", json_integer((json_int_t)unowned));
+}
+
+static enum gz_err set_todo_row_texts(const struct todo_display_row *r, json_t *row)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    DEFER(buf_fini) struct buf       link = {0};
+    const struct todo_item          *d = r->first_item;
+    TRY(todo_row_describe(r, &text));
+    TRY(todo_row_append_action_url(r, &link));
+    json_object_set_new(row, "says", json_stringn((const char *)text.p, text.n));
+    json_object_set_new(row, "act", json_string(todo_row_button_label(r)));
+    json_object_set_new(row, "to", json_of_bytes_or_null(buf_bytes(&link)));
+    json_object_set_new(row, "kind",
+                        json_string(d->is_pending_task && d->task < DAY_TASK_KINDS
+                                        ? todo_next_step_for_task_kind(d->task)->title
+                                        : todo_list_text_at(r->list, d->text.kind)));
+    json_object_set_new(row, "who",
+                        r->n > 1 ? json_sprintf("%zu 件", r->n)
+                                 : json_string(todo_list_text_at(r->list, d->text.party)));
+    if (r->n > 1) return GZ_OK;
+    set_json_field_to_todo_text(row, "hour", r->list, d->text.time_of_day);
+    set_json_field_to_todo_text(row, "loan", r->list, d->text.loan);
+    set_json_field_to_todo_text(row, "suit", r->list, d->text.suit);
+    set_json_field_to_todo_text(row, "contract_no", r->list, d->text.contract_no);
+    return GZ_OK;
+}
+
+static enum gz_err append_todo_row_json(const struct todo_display_row *r, json_t *rows)
+{
+    static const char *const levels[] = {[TODO_YELLOW] = "yellow",
+                                         [TODO_ORANGE] = "orange",
+                                         [TODO_RED] = "red",
+                                         [TODO_OVERDUE] = "yellow"};
+    const struct todo_item  *d = r->first_item;
+    char                     key[TODO_KEY_SIZE];
+    (r->n == 1 ? todo_item_key : todo_row_key)(d, key);
+    json_t *row = JSON_OBJECT_OF(
+        PUT("key", key), PUT("group", groups[d->group].name), PUT("code", d->code),
+        PUT("on", json_of_date_or_null(d->due_on)), PUT_OR_NULL("level", levels[d->urgency]),
+        PUT("n", r->n), PUT("is_change", (bool)(d->group == TODOS_CHANGE)),
+        PUT("is_court", (bool)(d->group == TODOS_COURT)), PUT("is_waiting", d->is_pending_task),
+        PUT("is_shared", d->is_for_whole_role));
+    TRY(json_append(rows, row));
+    set_todo_row_totals(r, row);
+    set_todo_row_assignee(r, row);
+    return set_todo_row_texts(r, row);
+}
+
+static enum gz_err append_todo_row_with_loans(const struct todo_display_row     *r,
+                                              const struct todo_display_options *v, json_t *rows)
+{
+    char key[TODO_KEY_SIZE];
+    TRY(append_todo_row_json(r, rows));
+    todo_row_key(r->first_item, key);
+    if (r->n == 1 ||
+        (strcmp(v->expanded_row_key, key) != 0 && strcmp(v->expanded_row_key, "all") != 0))
+        return GZ_OK;
+    DEFER(json_unref) json_t *loans = json_array();
+    for (size_t i = 0; i < r->n && i < v->max_loans; i++)
+        TRY(append_todo_row_json(&(struct todo_display_row){r->list, r->first_item + i, 1}, loans));
+    json_t *row = json_array_get(rows, json_array_size(rows) - 1);
+    return json_object_set(row, "loans", loans) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* Appends the group of to-do items that begins at *index, with its rows, and advances *index to the
+ * next group. */
+static enum gz_err append_todo_group_and_rows(const struct todo_list            *l,
+                                              const struct todo_display_options *v, size_t *index,
+                                              json_t *rows_out, json_t *groups_out)
+{
+    const size_t          size = todo_list_size(l), begin = *index;
+    const enum todo_group g = todo_list_at(l, begin)->group;
+    size_t                rows = 0;
+    while (*index < size && todo_list_at(l, *index)->group == g) {
+        struct todo_display_row r = {l, todo_list_at(l, *index), 1};
+        while (*index + r.n < size && todos_share_display_row(r.first_item, r.first_item + r.n))
+            r.n++;
+        if (rows++ < v->max_rows) TRY(append_todo_row_with_loans(&r, v, rows_out));
+        *index += r.n;
+    }
+    json_t *group =
+        json_pack("{s:s, s:s, s:I, s:I}", "name", groups[g].name, "title", groups[g].title, "rows",
+                  (json_int_t)rows, "n", (json_int_t)(*index - begin));
+    return json_append(groups_out, group);
+}
+
+static bool is_todo_displayed(const void *options, const struct todo_item *d)
+{
+    const struct todo_display_options *v = options;
+    return d->group != TODOS_PROCEDURE && (v->owner_filter == SHOW_ALL || d->is_mine) &&
+           (v->due_on.year == 0 ||
+            (todo_has_due_date(d) && date_to_days(d->due_on) == date_to_days(v->due_on)));
+}
+
+static json_t *todo_summary_counts_json(const struct todo_list *l, enum todo_owner_filter filter)
+{
+    json_int_t own = 0, changed = 0;
+    for (size_t i = 0; i < todo_list_size(l); i++) {
+        const struct todo_item *d = todo_list_at(l, i);
+        own += todo_list_is_viewer_account(l, d->assignee);
+        changed += d->group == TODOS_CHANGE && (filter == SHOW_ALL || d->is_mine);
+    }
+    const size_t must = todo_count_between_days(l, filter, INT64_MIN, date_to_days(l->today)).items;
+    return json_pack("{s:I, s:I, s:I}", "must", (json_int_t)must, "changed", changed, "own", own);
+}
+
+enum gz_err dashboard_add_todos_to_json(struct todo_list *l, const struct todo_display_options *v,
+                                        json_t *to)
+{
+    if (v->owner_filter == SHOW_NONE) return GZ_OK;
+    DEFER(json_unref) json_t *todo_rows = json_array();
+    DEFER(json_unref) json_t *listed = json_array();
+    if (json_object_update_new(
+            to, json_pack("{s:o, s:O, s:O, s:o}", "work_due",
+                          compliance_todos_to_json(l, v->owner_filter == SHOW_ALL, v->due_on),
+                          "duties", todo_rows, "duty_groups", listed, "duty_counts",
+                          todo_summary_counts_json(l, v->owner_filter))) != 0)
+        return GZ_MEMORY;
+    todo_list_filter(l, is_todo_displayed, v);
+    for (size_t at = 0; at < todo_list_size(l);)
+        TRY(append_todo_group_and_rows(l, v, &at, todo_rows, listed));
+    return GZ_OK;
+}

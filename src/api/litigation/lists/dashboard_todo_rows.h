@@ -1,0 +1,46 @@
+/* Encodes the dashboard's to-do items as grouped rows (the fields "duties" and "duty_groups" in
+ * data/api/pages/bank/today.json). Similar items share one row. */
+#pragma once
+#include "api/page_site.h"
+#include "app/litigation/lists/todo_list.h"
+
+enum {
+    TODO_ROWS_LISTED = 30, /* The default limit of to-do rows shown per group. */
+    /* The default limit of loans listed when the user expands a to-do row. */
+    TODO_LOANS_LISTED = 50,
+    TODO_LISTED_MAX = 100000,
+    TODO_KEY_SIZE = 112
+};
+
+enum todo_owner_filter { SHOW_MINE, SHOW_ALL, SHOW_NONE };
+struct todo_display_options {
+    enum todo_owner_filter owner_filter;
+    struct date            due_on; /* Shows only this day's rows. Year 0: all days. */
+    /* The key of the to-do row whose loans are listed; "all" for every row, "" for none. */
+    const char            *expanded_row_key;
+    uint64_t               max_rows, max_loans;
+};
+/* todo_owner_filter_parse parses whose to-do items the page shows; a NULL text means the user's
+ * own. todo_display_options_parse parses all of the page's parameters. Both may return
+ * GZ_MALFORMED, with a message in *why. */
+enum gz_err todo_owner_filter_parse(const char *text, enum todo_owner_filter *out, struct buf *why);
+enum gz_err todo_display_options_parse(const struct http_request   *r,
+                                       struct todo_display_options *out, struct buf *why);
+
+/* todo_row_key writes the key of the dashboard row that shows this to-do item and similar ones.
+ * todo_item_key appends the loan's ID, to identify the single item. */
+void todo_row_key(const struct todo_item *d, char out[TODO_KEY_SIZE]);
+void todo_item_key(const struct todo_item *d, char out[TODO_KEY_SIZE]);
+
+struct todo_item_and_row_counts {
+    size_t items, rows;
+};
+/* Counts the items and rows that are due from first_day to last_day inclusive. The list must be
+ * sorted. */
+struct todo_item_and_row_counts todo_count_between_days(const struct todo_list *l,
+                                                        enum todo_owner_filter  filter,
+                                                        int64_t first_day, int64_t last_day);
+/* Adds the to-do rows and their groups to the JSON object `to`. Also removes from `l` the items
+ * that the view `v` does not show. */
+enum gz_err dashboard_add_todos_to_json(struct todo_list *l, const struct todo_display_options *v,
+                                        json_t *to);

@@ -1,9 +1,0 @@
-/* The API that lists the bank officers in charge of suits, and hands suits over from one officer to
- * another (data/api/pages/bank/handovers.json). */
-#pragma once
-#include "api/litigation/suits_page.h"
-
-enum { HANDOVER_SUITS_MAX = 5000 }; /* The most suits handed over in one request. */
-
-extern const struct page_route handover_routes[]; /* ctx = struct suits_page * */
-extern const size_t            handover_routes_n;

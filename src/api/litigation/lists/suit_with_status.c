@@ -1,0 +1,117 @@
+#include "api/litigation/lists/suit_with_status.h"
+
+#include "app/audit_note.h"
+#include "app/litigation/suit/amended_claim_total.h"
+#include "app/litigation/filing/loan_changes_after_filing.h"
+#include "app/litigation/filing/file_suit.h"
+#include "app/litigation/filing/draft_change_requests.h"
+#include "app/loan/loan_access_scope.h"
+#include "host/json_member.h"
+
+void suit_with_status_fini(struct suit_with_status *c)
+{
+    loaded_suit_fini(&c->loaded);
+    json_decref(c->summary);
+    suit_changes_fini(&c->changes);
+}
+
+static enum gz_err add_reason_if_suit_missing(enum gz_err e, struct buf *why)
+{
+    if (e == GZ_MISSING) (void)buf_add_str(why, "该编号的案件不存在：请从列表中重新打开");
+    return e;
+}
+
+enum gz_err suit_check_access_by_reference(const struct suit_access_context *v,
+                                           struct bytes reference, struct buf *why)
+{
+    DEFER(suit_fini) struct suit s = {0};
+    enum gz_err                  e = suit_get(v->l->db, reference, &s);
+    audit_note_set_next_suit(reference);
+    if (e == GZ_OK)
+        e = loan_check_user_access_and_audit(v->l->bank, v->l->db, v->permit, s.matter_id);
+    return add_reason_if_suit_missing(e, why);
+}
+
+enum gz_err suit_check_access_by_filing(const struct suit_access_context *v, struct bytes filing,
+                                        struct buf *why)
+{
+    DEFER(filing_fini) struct filing f = {0};
+    enum gz_err                      e = filing_get(v->l->db, filing, &f);
+    if (e == GZ_OK)
+        e = loan_check_user_access_and_audit(v->l->bank, v->l->db, v->permit, f.matter_id);
+    return add_reason_if_suit_missing(e, why);
+}
+
+enum gz_err suit_with_status_load(const struct suit_access_context *v, struct suit_with_status *c)
+{
+    TRY(loan_check_user_access_and_audit(v->l->bank, v->l->db, v->permit, c->suit->matter_id));
+    json_t *suit;
+    c->loaded = loaded_suit_init(v->l->bank, v->l->db, c->suit);
+    TRY(suit_status_read(&c->loaded, &c->status));
+    TRY(loaded_suit_get_json(&c->loaded, &suit));
+    c->summary = json_object();
+    if (c->summary == NULL) return GZ_MEMORY;
+    suit_copy_summary_fields(c->summary, suit);
+    TRY(amended_claim_set_total_in_summary(&c->loaded, c->summary));
+    (void)(money_decode(json_member_bytes(c->summary, "total"), &c->amount_in_dispute) == GZ_OK);
+    if (suit_has_unsent_documents(c->suit, &c->status))
+        TRY(suit_changes_find_since_draft(v->l, &c->loaded, &c->changes));
+    suit_list_cache_copy_entered_outcome(v->suit_cache, c->suit->id, c->summary);
+    suit_status_apply_manual_entries(&c->status, c->summary);
+    return GZ_OK;
+}
+
+/* Adds the changes to the loan since the suit was drafted. If there are none, it adds the changes
+ * named in the filing's open to-do task, so that staff still see them while they draft new
+ * documents. */
+static enum gz_err add_loan_changes_to_json(const struct litigation_context *l,
+                                            struct suit_with_status *c, json_t *to)
+{
+    DEFER(suit_changes_fini) struct suit_changes changes = {0};
+    if (c->changes.rows != NULL) return suit_changes_add_to_json(&c->changes, to);
+    TRY(suit_list_loan_changes_since_filing(l, &c->loaded, &changes));
+    return suit_changes_add_to_json(&changes, to);
+}
+
+/* Adds the staff's reply to each of the court's requests for missing material, in the order of the
+ * requests. An unanswered request gives null. */
+static enum gz_err add_supplement_replies_to_json(const struct litigation_context *l,
+                                                  struct loaded_suit *s, json_t *to)
+{
+    DEFER(change_requests_fini) struct draft_change_requests d = {0};
+    json_t                                                  *list = json_array();
+    json_object_set_new(to, "replies", list);
+    TRY(change_requests_read_with_answers(l, s->row->matter_id, s, &d));
+    POOL_EACH(asked, d.items) {
+        if (asked->from != REQUESTED_BY_COURT) continue;
+        json_array_append_new(list, asked->answer.is_given
+                                        ? change_request_answer_text_for_court(&asked->answer)
+                                        : json_null());
+    }
+    return GZ_OK;
+}
+
+/* If the court has asked for missing material, adds the clerk's remark, the staff's replies, and
+ * how the new documents would answer each of the court's requests. */
+static enum gz_err add_supplement_request_to_json(const struct litigation_context *l,
+                                                  struct suit_with_status *c, json_t *to)
+{
+    const struct suit_status *s = &c->status;
+    const char               *remark = court_status_clerk_remark(s->status);
+    json_t                   *answers = NULL;
+    if (s->progress.stage != STAGE_SUPPLEMENT) return GZ_OK;
+    if (remark[0] != 0) json_object_set_new(to, "clerk_says", json_string(remark));
+    TRY(add_supplement_replies_to_json(l, &c->loaded, to));
+    if ((hash_eq(c->suit->content_hash, s->submitted_version_hash) && !s->has_new_seal) ||
+        c->changes.rows != NULL)
+        return GZ_OK;
+    TRY(suit_preview_supplement_answers(l, bytes_str(c->suit->reference), &answers));
+    return answers == NULL || json_object_set_new(to, "answers", answers) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+enum gz_err suit_add_changes_and_supplement_json(const struct litigation_context *l,
+                                                 struct suit_with_status *c, json_t *to)
+{
+    TRY(add_loan_changes_to_json(l, c, to));
+    return add_supplement_request_to_json(l, c, to);
+}

@@ -1,0 +1,42 @@
+/* Reads one suit and its progress directly from the database, without the cached list of suits. */
+#pragma once
+#include "app/litigation/lists/suit_list_cache.h"
+#include "app/litigation/lists/suit_court_status.h"
+#include "app/litigation/litigation_context.h"
+#include "app/litigation/correction/suit_changes_since_draft.h"
+
+/* The user who wants to read suits, with the database and caches needed for that. Only suits in the
+ * user's access scope are visible. */
+struct suit_access_context {
+    const struct litigation_context *l;
+    struct suit_list_cache          *suit_cache;
+    const struct account            *who;
+    const struct permission_request *permit;
+};
+/* These two functions check that the viewer may see a suit, named by its own reference or by a
+ * filing's. GZ_MISSING: it is out of scope or does not exist. */
+enum gz_err suit_check_access_by_reference(const struct suit_access_context *v,
+                                           struct bytes reference, struct buf *why);
+enum gz_err suit_check_access_by_filing(const struct suit_access_context *v, struct bytes filing,
+                                        struct buf *why);
+
+struct suit_with_status {
+    const struct suit  *suit;
+    struct loaded_suit  loaded;
+    struct suit_status  status;
+    json_t             *summary; /* The suit's summary for lists, from suit_copy_summary_fields. */
+    struct money        amount_in_dispute;
+    /* The loan's changes since the suit was drafted. They are loaded only while the suit's
+     * documents can still be approved or filed. */
+    struct suit_changes changes;
+};
+void suit_with_status_fini(
+    struct suit_with_status *c); /* Frees the contents; for use with DEFER. */
+/* Fills c from c->suit, which the caller sets. GZ_ERASED: the loan's data were destroyed.
+ * GZ_MISSING: the suit is outside the viewer's access scope. */
+enum gz_err suit_with_status_load(const struct suit_access_context *v, struct suit_with_status *c);
+/* Adds the suit's details that are too slow to compute for lists: the loan's changes since drafting
+ * ("changes", "is_settled") and any court request for missing material, with the bank's response
+ * ("clerk_says", "replies", "answers"). */
+enum gz_err suit_add_changes_and_supplement_json(const struct litigation_context *l,
+                                                 struct suit_with_status *c, json_t *to);

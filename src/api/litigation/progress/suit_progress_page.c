@@ -1,0 +1,199 @@
+#include "api/litigation/progress/suit_progress_page.h"
+
+#include <string.h>
+
+#include "api/litigation/progress/suit_progress_request.h"
+#include "api/litigation/progress/suit_progress_stages.h"
+#include "api/litigation/progress/defendant_documents_json.h"
+#include "api/litigation/progress/hearing_calendar.h"
+#include "api/litigation/progress/hearing_view.h"
+#include "app/litigation/lists/filed_case_list_row.h"
+#include "app/litigation/lists/determine_suit_stage.h"
+#include "base/beijing.h"
+#include "base/refusal.h"
+#include "base/text.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "store/litigation/court_document.h"
+#include "store/litigation/suit_handover.h"
+
+static json_t *upcoming_hearing_json(const struct suit_progress_request *c,
+                                     const struct account               *who)
+{
+    json_t *shown = hearing_json(&c->all_hearings, &c->hearing), *acts = json_array();
+    if (account_role_allows(who, ACT_SUIT_ASSIGN))
+        json_array_append_new(acts, hearing_assign_attendee_action(&c->all_hearings, &c->hearing,
+                                                                   &c->attendee_choices));
+    json_object_set_new(shown, "bring", hearing_checklist_json(&c->hearing, c->suit_json));
+    json_object_set_new(shown, "acts", acts);
+    return shown;
+}
+
+static enum gz_err require_upcoming_hearing(const struct suit_progress_request *c,
+                                            struct page_call                   *call)
+{
+    if (c->hearing.suit != NULL) return GZ_OK;
+    return refuse(&call->why, GZ_CONFLICT, "本案暂无开庭安排：已收到传票的，请先在“期限”中登记");
+}
+
+static enum gz_err get_hearing(void *ctx, struct page_call *call, json_t **answer)
+{
+    DEFER(suit_progress_request_fini) struct suit_progress_request c = {0};
+    TRY(suit_progress_request_open(ctx, call, http_query(call->request, "suit"), &c));
+    TRY(require_upcoming_hearing(&c, call));
+    return json_assign_or_fail_if_null(answer, upcoming_hearing_json(&c, &call->who));
+}
+
+static enum gz_err find_chosen_attendee(const struct suit_progress_request *c,
+                                        struct page_call *call, struct hearing_goer *out)
+{
+    const struct attendee_choice *list = (const void *)c->attendee_choices.p;
+    if (json_member_is(call->body, "who", ATTENDEE_NOBODY)) return GZ_OK;
+    for (size_t i = 0; i < c->attendee_choices.n / sizeof *list; i++) {
+        if (!json_member_is(call->body, "who", list[i].label)) continue;
+        *out = list[i].attendee;
+        return GZ_OK;
+    }
+    return refuse(&call->why, GZ_MALFORMED, "“出庭人员”须为本案代理人，或有权办理该笔贷款的人员");
+}
+
+/* Assigns the hearing's attendee. A clash with another hearing is reported but not refused, because
+ * the bank may intend to ask a court for another date. */
+static enum gz_err post_assign_hearing_attendee(void *ctx, struct page_call *call, json_t **answer)
+{
+    DEFER(suit_progress_request_fini) struct suit_progress_request c = {0};
+    DEFER(buf_fini) struct buf                                     message = {0};
+    struct hearing_goer                                            attendee = {0};
+    TRY(suit_progress_request_open(ctx, call,
+                                   json_string_value(json_object_get(call->body, "suit")), &c));
+    TRY(require_upcoming_hearing(&c, call));
+    TRY(find_chosen_attendee(&c, call, &attendee));
+    TRY(hearing_attendee_store_choice(c.l->db, &call->who, &c.hearing, attendee, call->now));
+    const struct hearing *other = hearing_list_find_clash(&c.all_hearings, &c.hearing, &attendee);
+    if (attendee.person[0] == 0) TRY(buf_add_str(&message, "当前未指定出庭人员"));
+    else
+        TRY(buf_add_all(&message, "已指定", attendee.person,
+                        other == NULL ? "出庭" : "出庭，但其"));
+    if (other != NULL) TRY(hearing_describe_clash(&c.hearing, other, &message));
+    *answer =
+        json_pack("{s:s%+, s:b}", "says", message.p, message.n, "。", "has_clash", other != NULL);
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+static enum gz_err read_all_hearings(const struct litigation_pages_context *p,
+                                     struct page_call *call, struct hearing_list *l)
+{
+    TRY(litigation_pages_require_set_up(p, call));
+    l->who = &call->permit;
+    return hearing_list_read(l, p->days, date_in_beijing(call->now));
+}
+
+/* Adds the bank officer in charge of the hearing's suit to `json`. A suit that is known only from
+ * manually entered events has no officer. */
+static enum gz_err add_hearing_officer_to_json(struct db *db, const struct hearing *h, json_t *json)
+{
+    struct account    officer;
+    const enum gz_err e = suit_officer_get_by_reference(db, h->suit, &officer.id);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    TRY(account_get_by_id(db, officer.id, &officer));
+    TRY(json_put(json, "officer_id", json_integer(officer.id)));
+    return json_put(json, "officer", json_string(officer.person));
+}
+
+static enum gz_err get_hearings(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct litigation_pages_context *p = ctx;
+    DB_SESSION(db, p->bank->pool);
+    DEFER(hearing_list_fini) struct hearing_list l = {.db = db};
+    DEFER(json_unref) json_t                    *list = json_array();
+    const struct hearing                        *all;
+    json_int_t                                   mine = 0;
+    TRY(read_all_hearings(p, call, &l));
+    for (size_t i = 0, n = hearing_list_items(&l, &all); i < n; i++) {
+        if (!all[i].is_in_viewer_scope) continue;
+        mine += all[i].attendee.account == call->who.id;
+        json_t *shown = hearing_json(&l, &all[i]);
+        TRY(json_append(list, shown));
+        TRY(add_hearing_officer_to_json(db, &all[i], shown));
+    }
+    return json_assign_or_fail_if_null(answer,
+                                       json_pack("{s:O, s:I}", "hearings", list, "mine", mine));
+}
+
+static enum gz_err get_hearing_calendar(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct litigation_pages_context *p = ctx;
+    const char                            *whose = http_query(call->request, "whose");
+    const bool                             is_mine = whose != NULL && strcmp(whose, "mine") == 0;
+    (void)answer;
+    if (whose != NULL && !is_mine && strcmp(whose, "all") != 0)
+        return refuse(&call->why, GZ_MALFORMED, "whose 请写 mine 或 all");
+    DB_SESSION(db, p->bank->pool);
+    DEFER(hearing_list_fini) struct hearing_list l = {.db = db};
+    TRY(read_all_hearings(p, call, &l));
+    TRY(hearing_calendar_write(&l, is_mine ? &call->who : NULL, call->now, &call->reply->body));
+    call->reply->content_type = "text/calendar; charset=utf-8";
+    call->reply->status = 200;
+    return buf_add_str(&call->reply->fields,
+                       "Content-Disposition: attachment; filename=hearings.ics\r\n");
+}
+
+static enum gz_err assign_court_document_number(void *numbers, const struct court_document *p)
+{
+    char hex[2 * HASH_SIZE + 1];
+    text_to_hex(BYTES_OF(p->sm3.b), hex);
+    return json_put(numbers, hex, json_integer((json_int_t)json_object_size(numbers) + 1));
+}
+
+/* Reads the suit's docket and numbers the court's documents. A suit that was filed in person at the
+ * court has neither. */
+static enum gz_err read_docket_and_document_numbers(struct suit_progress_request *c,
+                                                    struct suit_as_filed         *court_record,
+                                                    json_t                       *document_numbers)
+{
+    const struct suit_filings *filings;
+    const enum gz_err          e = suit_as_filed_read(&c->loaded, court_record);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    TRY(loaded_suit_get_filings_of_kinds(&c->loaded, 0, &filings));
+    return court_document_list_metadata(c->l->db, filings->first_instance->row.id,
+                                        assign_court_document_number, document_numbers);
+}
+
+static enum gz_err get_suit_progress(void *ctx, struct page_call *call, json_t **answer)
+{
+    DEFER(suit_progress_request_fini) struct suit_progress_request c = {0};
+    DEFER(json_unref) json_t                      *rules = NULL, *papers = json_object();
+    DEFER(suit_as_filed_fini) struct suit_as_filed held = {0};
+    struct case_status                             status;
+    struct hearing_goer                            attendee;
+    TRY(suit_progress_request_open(ctx, call, http_query(call->request, "suit"), &c));
+    TRY(read_docket_and_document_numbers(&c, &held, papers));
+    TRY(suit_stage_read(&c.loaded, c.reference, c.loan.history, c.loan.today, &status));
+
+    TRY(court_filing_rules_read(c.l->db, &rules));
+    TRY(hearing_goer_get(c.l->db, c.loan.facts.matter_id, c.reference, &attendee));
+    const struct suit_progress_inputs source = {.action_context = {&c.loan, &call->who, NULL},
+                                                .reference = c.reference,
+                                                .court_record =
+                                                    held.status.stored == NULL ? NULL : &held,
+                                                .docket = held.status.progress.docket,
+                                                .labels = json_object_get(rules, "labels"),
+                                                .document_numbers = papers,
+                                                .next_hearing = c.hearing.suit == NULL ? NULL : &c,
+                                                .attendee = &attendee};
+    json_t                           *answered = NULL;
+    TRY(defendant_documents_json(c.l, &c.suit, &source, &answered));
+    *answer =
+        json_pack("{s:o, s:o, s:o*}", "stages", suit_progress_stages_json(&source), "progress",
+                  suit_stage_json(status.stage, status.detail), "defendant_papers", answered);
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+const struct page_route progress_page_routes[] = {
+    {"GET /api/suits/{id}/course", get_suit_progress},
+    {"GET /api/suits/{id}/hearing", get_hearing},
+    {"POST /api/suits/{id}/hearing", post_assign_hearing_attendee},
+    {"GET /api/hearings", get_hearings},
+    {"GET /api/hearings/calendar", get_hearing_calendar},
+};
+const size_t progress_page_routes_n = COUNT_OF(progress_page_routes);

@@ -1,0 +1,8 @@
+/* The 案件进展 (case progress) view of a suit: the state of each stage, with its steps and
+ * available actions. Uses neither the clock nor the database. */
+#pragma once
+#include "api/litigation/progress/suit_progress_steps.h"
+
+/* Returns a new array of CourseStage (data/api/pages/bank/course.json), latest stage first. Stages
+ * that have not begun are left out. NULL: out of memory. */
+json_t *suit_progress_stages_json(const struct suit_progress_inputs *s);

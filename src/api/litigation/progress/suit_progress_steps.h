@@ -1,0 +1,40 @@
+/* Lists the steps of a suit by stage, from the court's docket and from the staff's manual entries.
+ * Uses neither the clock nor the database. */
+#pragma once
+#include "api/litigation/progress/suit_progress_request.h"
+#include "api/litigation/progress/deadline_actions.h"
+#include "app/litigation/suit/suit_as_filed.h"
+#include "store/litigation/hearing_goer.h"
+
+/* The data from which a suit's steps and stages are built. Everything is borrowed, and the JSON
+ * members may be NULL. */
+struct suit_progress_inputs {
+    struct deadline_action_context action_context;
+    const char                    *reference;
+    /* The suit as the court has it on file. NULL if no court has the suit. */
+    const struct suit_as_filed    *court_record;
+    struct docket                  docket; /* The suit's docket, as the court has reported it. */
+    /* The display labels that the court's filing rules define. */
+    const json_t                  *labels;
+    /* Maps the SM3 hash of each downloaded court document to its number in the filing. */
+    const json_t                  *document_numbers;
+    /* The loaded data of the suit's next hearing; NULL if there is none. */
+    const struct suit_progress_request *next_hearing;
+    const struct hearing_goer *attendee; /* The hearing's attendee, even if the hearing is past. */
+};
+
+/* Returns a new object that maps each stage's key to its array of CourseStep
+ * (data/api/pages/bank/course.json), newest step first. */
+json_t     *suit_progress_steps_json(const struct suit_progress_inputs *s);
+/* Encodes one docket entry as a step of the suit's progress (API schema CourseStep), as a new
+ * reference. */
+json_t     *suit_progress_step_json(const struct suit_progress_inputs *s,
+                                    const struct docket_entry         *entry);
+/* Returns the key under which the loan's history knows the party that a docket entry names, or ""
+ * if it names none. The result is borrowed. */
+const char *docket_entry_party_key(const struct suit_progress_inputs *s,
+                                   const struct docket_entry         *entry);
+
+/* Returns whether a court's file of this type (`file_type`) holds data for the program only. People
+ * read a PDF with the same content. */
+bool court_file_is_machine_readable(const char *file_type);

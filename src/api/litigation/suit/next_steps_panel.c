@@ -1,0 +1,272 @@
+#include "api/litigation/suit/next_steps_panel.h"
+
+#include <string.h>
+
+#include "api/litigation/suit/draft_problem_actions.h"
+#include "api/litigation/suit/next_steps_panel_state.h"
+#include "api/ui_action_button.h"
+#include "app/litigation/history/suit_progress.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+
+static json_t *automatic_corrections_json(const struct next_steps_panel_state *n)
+{
+    const struct screening_results *findings =
+        n->needs_new_draft ? &n->screening_today.findings : &n->view->problems.findings;
+    json_t *list = json_array();
+    POOL_EACH(f, *findings) {
+        const struct screening_result *first = findings->all;
+        if (!next_steps_panel_has_work_left(n) || f->level != SCREENING_FIXED) continue;
+        while (first->level != SCREENING_FIXED || strcmp(first->reason, f->reason) != 0) first++;
+        if (first == f) json_array_append_new(list, json_string(f->reason));
+    }
+    return list;
+}
+
+static size_t count_requested_changes(const struct next_steps_panel_state *n,
+                                      enum change_request_source           from)
+{
+    size_t count = 0;
+    POOL_EACH(asked, n->open_items.items) count += asked->from == from;
+    return count;
+}
+
+static json_t *requested_changes_title(const struct next_steps_panel_state *n)
+{
+    const bool   is_returned = n->view->row.state == SUIT_RETURNED;
+    const bool   is_taken = n->view->status.progress.stage == STAGE_SUPPLEMENT;
+    const size_t asked = count_requested_changes(n, is_returned ? REQUESTED_BY_REVIEWER
+                                                    : is_taken  ? REQUESTED_BY_COURT
+                                                                : REQUESTED_BY_COURT_VALIDATION);
+    const size_t open = change_requests_count_unanswered(&n->open_items);
+    const char  *prefix = is_returned ? "复核人已退回，须修改"
+                          : is_taken  ? "法院要求补正"
+                                      : "法院未收件，须修改";
+    if (asked == 0) return json_string(is_taken ? "法院要求补正" : "法院未收件");
+    if (open == 0) return json_sprintf("%s %zu 项，已全部答复", prefix, asked);
+    return open >= asked ? json_sprintf("%s %zu 项", prefix, asked)
+                         : json_sprintf("%s %zu 项，已答复 %zu 项", prefix, asked, asked - open);
+}
+
+static json_t *suit_panel_title(const struct next_steps_panel_state *n)
+{
+    const struct suit       *s = &n->view->row;
+    const unsigned long long version = s->version;
+    const size_t             stops = count_blocking_screening_results(&n->view->problems.findings);
+    if (s->state == SUIT_DROPPED)
+        return json_string(n->view->status.status->stored != NULL ? "本案已结束"
+                                                                  : "本案已放弃起诉");
+    if (n->is_settled) return json_string("起草后记录有变更，已无逾期未还款项");
+    if (n->is_at_court) return json_string("提交法院后记录有变更");
+    if (s->id == 0)
+        return n->blocking_count > 0 ? json_sprintf("起草前有 %zu 处待处理", n->blocking_count)
+                                     : json_string("可以起草，起草后由另一人复核");
+    if (s->state == SUIT_RETURNED || (s->state == SUIT_APPROVED && n->court_awaits_corrections))
+        return requested_changes_title(n);
+    if (n->is_outdated) return json_sprintf("第 %llu 版起草后记录有变更，须重新起草", version);
+    if (stops > 0) return json_sprintf("第 %llu 版有 %zu 处待处理", version, stops);
+    if (n->needs_new_draft)
+        return json_sprintf("第 %llu 版起草后答复有变更，须重新提交复核", version);
+    if (s->state == SUIT_DRAFTED)
+        return json_sprintf(n->view->may.approve.is_granted ? "第 %llu 版待您复核"
+                                                            : "第 %llu 版待另一人复核",
+                            version);
+    return json_string(n->view->status.is_filed ? "修改后的材料已复核，可以提交补正"
+                                                : "复核已通过，可以提交法院");
+}
+
+static const char *unreported_loan_change_message(const struct next_steps_panel_state *n)
+{
+    const enum motion_state *state = n->view->status.motions.state;
+    if (motion_state_is_at_court(state[MOTION_AMENDMENT]) ||
+        motion_state_is_at_court(state[MOTION_EVIDENCE]))
+        return "以下为与最初起诉材料的对比。已提交法院的申请和补充证据见“案件进展”。";
+    return "起诉材料仍为原内容。如需告知法院，请起草申请书或补充证据清单。";
+}
+
+static const char *suit_panel_message(const struct next_steps_panel_state *n)
+{
+    const struct suit *s = &n->view->row;
+    if (s->state == SUIT_DROPPED) return s->note;
+    if (n->is_at_court)
+        return n->view->task.from_seq != 0
+                   ? suit_outdated_remedy_text(n->view->task.change_reason_bits)
+                   : unreported_loan_change_message(n);
+    if (n->is_settled)
+        return n->view->status.is_filed ? "不能继续起诉：请复核人撤诉。"
+                                        : "不能继续起诉：请放弃起诉。";
+    if (n->needs_new_draft && !n->view->may.draft.is_granted) return "由经办人处理后重新提交复核。";
+    if (s->state == SUIT_RETURNED) return "请逐项修改或说明理由，再提交复核。";
+    if (n->needs_new_draft && n->court_awaits_corrections)
+        return n->view->status.progress.stage == STAGE_SUPPLEMENT
+                   ? "请逐项修改或说明理由；经另一人复核后，连同补正说明一次提交。"
+                   : "请逐项修改，经另一人复核后再提交。";
+    if (n->is_outdated) return "重新起草前，不能复核或提交。";
+    if (n->needs_new_draft) return "";
+    if (s->state == SUIT_DRAFTED)
+        return n->view->may.approve.is_granted ? "查看文书后方可批准。"
+                                               : n->view->may.approve.refusal;
+    return n->view->may.file.refusal;
+}
+
+static void add_draft_action(const struct next_steps_panel_state *n, json_t *actions)
+{
+    const struct suit *s = &n->view->row;
+    const bool         is_asked = s->state == SUIT_RETURNED || n->court_awaits_corrections;
+    if (!n->needs_new_draft && count_blocking_screening_results(&n->screening_today.findings) > 0)
+        return;
+    DEFER(json_unref)
+    json_t *not_yet =
+        n->blocking_count == 0 ? NULL : json_sprintf("尚有 %zu 项未处理", n->blocking_count);
+    const struct ui_action_button a = {.key = "draft",
+                                       .extra_body_fields =
+                                           json_pack("{s:O}", "decisions", n->screening_overrides),
+                                       .name = s->id == 0                       ? "起草诉讼"
+                                               : n->needs_new_draft && is_asked ? "提交复核"
+                                                                                : "重新起草",
+                                       .disabled_reason = json_string_value(not_yet),
+                                       .is_primary = n->needs_new_draft};
+    json_array_append_new(actions, ui_action_button_json(&a));
+}
+
+static void add_review_actions(const struct next_steps_panel_state *n, json_t *actions)
+{
+    static const struct form_field lines[] = {
+        {"reason", "修改意见", TYPED_LONG, .hint = "每行一项，起草人逐项答复。最多 166 个字。"},
+        {0}};
+    DEFER(json_unref) json_t     *to = json_sprintf("/review?suit=%s", n->view->row.reference);
+    const struct ui_action_button review = {.key = "review",
+                                            .name = "前往复核",
+                                            .link_path = json_string_value(to),
+                                            .is_primary = true};
+    const struct ui_action_button back = {.key = "return", .name = "退回起草人", .fields = lines};
+    if (!n->needs_new_draft) json_array_append_new(actions, ui_action_button_json(&review));
+    json_array_append_new(actions, ui_action_button_json(&back));
+}
+
+static void add_filing_actions(const struct next_steps_panel_state *n, json_t *actions)
+{
+    const bool is_supplement = n->view->status.progress.stage == STAGE_SUPPLEMENT;
+    const struct ui_action_button file = {
+        .key = "file", .name = is_supplement ? "提交补正材料" : "提交法院", .is_primary = true};
+    json_array_append_new(actions, ui_action_button_json(&file));
+    if (!is_supplement)
+        json_array_append_new(actions, ui_action_button_json(&(struct ui_action_button){
+                                           .key = "check", .name = "立案预检"}));
+}
+
+static void add_motion_action(const struct next_steps_panel_state *n, enum motion_kind kind,
+                              json_t *actions)
+{
+    const enum motion_state state = unfiled_motion_state(&n->view->status.motions, kind);
+    const char             *title = motion_kind_title(kind), *reference = n->view->row.reference;
+    DEFER(json_unref)
+    json_t *name = state == 0 ? json_sprintf("起草%s", title)
+                              : json_sprintf("查看%s（%s）", title, motion_state_label(state));
+    DEFER(json_unref)
+    json_t *to = state == 0 ? json_sprintf("/suits/%s?motion=%s", reference, motion_kind_code(kind))
+                            : json_sprintf("/suits/%s?view=course", reference);
+    const struct ui_action_button a = {.key = motion_kind_code(kind),
+                                       .name = json_string_value(name),
+                                       .link_path = json_string_value(to),
+                                       .is_primary = json_array_size(actions) == 0};
+    json_array_append_new(actions, ui_action_button_json(&a));
+}
+
+/* After a sale of the debt, the buyer applies to replace the bank, so the bank drafts no motion.
+ * The added button links to the filings page, where staff record how the court was informed. */
+static void add_change_plaintiff_action(const struct next_steps_panel_state *n, json_t *actions)
+{
+    DEFER(json_unref) json_t     *to = json_sprintf("/filings?case=%s", n->view->row.reference);
+    const struct ui_action_button a = {.key = "substitute",
+                                       .name = "变更当事人",
+                                       .link_path = json_string_value(to),
+                                       .is_primary = true};
+    json_array_append_new(actions, ui_action_button_json(&a));
+}
+
+/* Adds buttons for drafting the motions that tell the court about changes made after filing. A
+ * change that staff made by hand creates no to-do task, so its button stays until the court has
+ * received such a motion.
+ * Staff who decide not to tell the court record that on the filings page. */
+static void add_motion_actions(const struct next_steps_panel_state *n, json_t *actions)
+{
+    bool is_wanted[MOTION_KINDS] = {0};
+    JSON_EACH(change, n->loan_changes) {
+        const enum motion_kind kind =
+            json_member_is(change, "topic", "evidence") ? MOTION_EVIDENCE : MOTION_AMENDMENT;
+        is_wanted[kind] =
+            !n->is_settled && !motion_state_is_at_court(n->view->status.motions.state[kind]);
+    }
+    if (n->view->task.from_seq != 0)
+        is_wanted[n->is_settled ? MOTION_WITHDRAWAL : MOTION_AMENDMENT] = true;
+    if (!n->is_settled && n->view->task.from_seq != 0 &&
+        (n->view->task.change_reason_bits & CHANGE_SOLD) != 0)
+        add_change_plaintiff_action(n, actions);
+    for (enum motion_kind kind = 0; kind < MOTION_KINDS; kind++)
+        if (is_wanted[kind]) add_motion_action(n, kind, actions);
+}
+
+static json_t *suit_panel_actions_json(const struct next_steps_panel_state *n)
+{
+    const struct suit *s = &n->view->row;
+    json_t            *actions = json_array();
+    if (s->state == SUIT_DRAFTED && n->view->may.approve.is_granted) add_review_actions(n, actions);
+    if (next_steps_panel_has_work_left(n) && !n->needs_new_draft && n->view->may.file.is_granted)
+        add_filing_actions(n, actions);
+    if (next_steps_panel_has_work_left(n) && !n->is_settled && n->view->may.draft.is_granted)
+        add_draft_action(n, actions);
+    if (next_steps_panel_has_work_left(n) && s->id != 0 && n->view->may.drop.is_granted &&
+        n->view->status.progress.stage != STAGE_SUPPLEMENT)
+        draft_problem_offer_abandon_suit(n->is_settled, actions);
+    if (n->is_at_court && account_role_allows(&n->call->who, ACT_SUIT_DRAFT))
+        add_motion_actions(n, actions);
+    const bool is_dropped = s->state == SUIT_DROPPED;
+    DEFER(json_unref)
+    json_t                       *to = is_dropped ? json_sprintf("/suits/%s", n->view->facts.matter)
+                                                  : json_sprintf("/filings?case=%s", s->reference);
+    const struct ui_action_button on = {
+        .key = "on",
+        .name = is_dropped ? "查看该笔贷款现状" : "查看法院办理情况",
+        .link_path = json_string_value(to),
+        .is_primary = n->is_at_court && json_array_size(actions) == 0};
+    if (is_dropped || n->view->status.is_filed)
+        json_array_append_new(actions, ui_action_button_json(&on));
+    return actions;
+}
+
+/* Returns whether the suit was filed in person at the court. The list of deadlines tracks such a
+ * suit from then on. */
+static bool is_filed_in_person(const struct next_steps_panel_state *n)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    return n->view->row.state == SUIT_APPROVED && !n->is_at_court &&
+           suit_check_not_filed_at_counter(n->l, &n->view->loaded, &why) == GZ_CONFLICT;
+}
+
+enum gz_err next_steps_panel_add_to_page(const struct litigation_context *l,
+                                         const struct page_call *call, struct suit_view *v,
+                                         json_t *page)
+{
+    DEFER(next_steps_panel_fini)
+    struct next_steps_panel_state n = {.l = l, .call = call, .view = v};
+    TRY(next_steps_panel_load(&n));
+    const bool is_at_counter = is_filed_in_person(&n);
+    if (is_at_counter) json_object_set_new(page, "is_at_counter", json_true());
+    if ((n.is_at_court || is_at_counter) && !n.is_outdated) return GZ_OK;
+    const struct open_item_answer end = change_requests_find_answer(&n.open_items, OPEN_ITEM_END);
+    if (next_steps_panel_has_work_left(&n) && end.is_given)
+        return json_put(page, "now", next_steps_panel_not_suing_json(&n, &end));
+    TRY(next_steps_panel_list_problems(&n));
+    const struct date due = n.is_at_court ? v->task.due : v->status.status->supplement.due_by;
+    json_t *now = json_pack("{s:o, s:s, s:o*, s:O, s:O, s:o, s:o}", "title", suit_panel_title(&n),
+                            "says", suit_panel_message(&n), "due", json_of_date_if_any(due),
+                            "demands", n.problems_json, "changes", n.loan_changes, "fixed",
+                            automatic_corrections_json(&n), "acts", suit_panel_actions_json(&n));
+    if (v->row.state == SUIT_APPROVED && next_steps_panel_has_work_left(&n) && !n.is_outdated &&
+        (!n.needs_new_draft || court_status_lacks_only_seal(v->status.status)))
+        json_object_set_new(now, "may_seal", json_true());
+    if (n.screening_today.facts.rows.unpublished > 0)
+        json_object_set_new(now, "is_unsigned", json_true());
+    return json_put(page, "now", now);
+}

@@ -1,0 +1,108 @@
+#include "api/litigation/suit/next_steps_panel_state.h"
+
+#include "app/litigation/draft/validate_suit_documents.h"
+#include "app/litigation/draft/screen_contract_signature.h"
+#include "base/beijing.h"
+#include "host/json_ref.h"
+
+void next_steps_panel_fini(struct next_steps_panel_state *n)
+{
+    change_requests_fini(&n->open_items);
+    screened_loan_fini(&n->screening_today);
+    next_draft_preview_fini(&n->next_draft);
+    json_decref(n->screening_overrides);
+    json_decref(n->loan_changes);
+    json_decref(n->problems_json);
+}
+
+size_t count_blocking_screening_results(const struct screening_results *findings)
+{
+    size_t stops = 0;
+    POOL_EACH(f, *findings)
+        stops += f->level == SCREENING_STOP && f->id != SCREENING_SCREEN_UNPUBLISHED;
+    return stops;
+}
+
+bool next_steps_panel_has_work_left(const struct next_steps_panel_state *n)
+{
+    return !n->is_at_court && n->view->row.state != SUIT_DROPPED;
+}
+
+static void carry_over_screening_overrides(struct next_steps_panel_state *n)
+{
+    const struct screening_results *own = &n->view->problems.findings,
+                                   *todays = &n->screening_today.findings;
+    POOL_EACH(f, *own) {
+        /* Staff may have overridden a failed pre-suit check in the old draft. If they have since
+         * given a new reason for that check, the new draft uses that reason, so the old one is
+         * skipped. */
+        if (f->override_reason == NULL ||
+            screening_find_override_reason(&n->open_items, todays, f->id).is_given)
+            continue;
+        DEFER(json_unref) json_t *then = screening_text_to_override(own, f->id);
+        DEFER(json_unref) json_t *today = screening_text_to_override(todays, f->id);
+        if (json_equal(then, today))
+            json_object_set_new(n->screening_overrides,
+                                screening_finding_definition_of(f->id)->code,
+                                json_string(f->override_reason));
+    }
+    screening_results_override(&n->screening_today.findings, n->screening_overrides);
+}
+
+/* Checks whether the bank could sue on the loan today. Unlike real drafting (suit_draft_prepare),
+ * this waits for nothing and gathers no evidence. */
+static enum gz_err screen_loan_for_new_draft(struct next_steps_panel_state *n)
+{
+    DEFER(buf_fini) struct buf          why = {0};
+    const struct litigation_context    *l = n->l;
+    struct screened_loan               *s = &n->screening_today;
+    const struct loan_screening_request asked = {bytes_str(n->view->facts.matter),
+                                                 date_in_beijing(n->call->now),
+                                                 .loaded_suit = &n->view->loaded};
+    TRY(loan_screen_for_suit(l, &asked, s, &why));
+    if (s->suit != NULL) {
+        TRY(contract_signature_reverify(l->bank, l->db, &s->facts, n->call->now, &s->findings));
+        TRY(suit_validate_documents(s->suit, true, &s->findings));
+    }
+    screening_apply_stored_overrides(&n->open_items, &s->findings);
+    carry_over_screening_overrides(n);
+    return GZ_OK;
+}
+
+/* The court may have asked only for the bank's missing stamp on the documents. This marks that
+ * request as answered once the documents have been stamped again. */
+static void mark_stamp_request_answered(struct next_steps_panel_state *n)
+{
+    if (n->open_items.items.n == 0 || n->open_items.items.all[0].answer.is_given) return;
+    if (n->view->status.has_new_seal && court_status_lacks_only_seal(n->view->status.status))
+        n->open_items.items.all[0].answer =
+            (struct open_item_answer){.is_given = true, .action = "已盖章。"};
+}
+
+enum gz_err next_steps_panel_load(struct next_steps_panel_state *n)
+{
+    const struct suit *s = &n->view->row;
+    TRY(change_requests_read_with_answers(n->l, n->view->facts.matter_id, &n->view->loaded,
+                                          &n->open_items));
+    const bool wants_papers = suit_needs_corrected_documents(&n->view->status);
+    n->is_at_court = n->view->status.is_filed && !wants_papers && s->state != SUIT_DROPPED;
+    n->court_awaits_corrections =
+        wants_papers && !suit_has_requested_corrections(s, &n->view->status);
+    n->is_outdated =
+        n->view->problems.changes.rows != NULL && !filed_suit_is_over(n->view->status.progress);
+    n->is_settled = n->is_outdated && n->view->problems.changes.is_settled;
+    n->screening_overrides = json_object();
+    if (!next_steps_panel_has_work_left(n)) n->open_items.items.n = 0;
+    if (!n->court_awaits_corrections) mark_stamp_request_answered(n);
+    n->needs_new_draft = next_steps_panel_has_work_left(n) && !n->is_settled &&
+                         (s->id == 0 || s->state == SUIT_RETURNED || n->is_outdated ||
+                          (s->state == SUIT_APPROVED && n->court_awaits_corrections) ||
+                          count_blocking_screening_results(&n->view->problems.findings) > 0 ||
+                          change_request_answers_outdate_draft(&n->open_items, s));
+    if (n->needs_new_draft ||
+        (next_steps_panel_has_work_left(n) && account_role_allows(&n->call->who, ACT_SUIT_DRAFT)))
+        TRY(screen_loan_for_new_draft(n));
+    n->loan_changes =
+        edits_not_answering_any_request(&n->open_items, s, n->view->problems.changes.rows);
+    return GZ_OK;
+}

@@ -1,0 +1,54 @@
+/* Internal to next_steps_panel.h: the state from which a suit's "next steps" panel is built. It is
+ * loaded once per request, for the current user. */
+#pragma once
+#include "api/litigation/suit/suit_view.h"
+#include "api/page_site.h"
+#include "app/litigation/correction/next_draft_preview.h"
+#include "app/litigation/filing/draft_change_requests.h"
+
+struct next_steps_panel_state {
+    const struct litigation_context *l;
+    const struct page_call          *call;
+    struct suit_view                *view;
+    struct draft_change_requests     open_items;
+    /* The result of checking today whether the bank can sue. Empty if no draft can be made. */
+    struct screened_loan             screening_today;
+    /* The failed pre-suit checks that staff have overridden in the existing draft, with their
+     * reasons. Only checks that still fail in the same way today are included. */
+    json_t                          *screening_overrides;
+    /* The changes to the loan since the suit was drafted, except those that staff have already
+     * cited in response to a requested change. */
+    json_t                          *loan_changes;
+    /* True if the court has the suit and expects nothing from the bank. */
+    bool                             is_at_court;
+    /* True if the court awaits corrected documents, and none are approved yet. */
+    bool                             court_awaits_corrections;
+    bool                             is_outdated, is_settled;
+    /* True if the suit must be drafted (again) before it can proceed. */
+    bool                             needs_new_draft;
+    struct next_draft_preview        next_draft;
+    bool                             has_next_draft;
+    /* The problems and requested changes to resolve, as JSON for the page. */
+    json_t                          *problems_json;
+    size_t blocking_count; /* The number of unresolved problems that block a new draft. */
+};
+
+void next_steps_panel_fini(
+    struct next_steps_panel_state *n); /* Frees the contents; for use with DEFER. */
+
+/* Loads the state of a suit's "next steps" panel into *n. The caller first sets n->l, n->call and
+ * n->view. */
+enum gz_err next_steps_panel_load(struct next_steps_panel_state *n);
+/* Returns whether the bank still has work to do on the suit's documents. */
+bool        next_steps_panel_has_work_left(const struct next_steps_panel_state *n);
+/* Counts the pre-suit checks that failed and prevent suing. A record that is only waiting for the
+ * courts' signatures does not count as a failure. */
+size_t      count_blocking_screening_results(const struct screening_results *findings);
+
+/* Fills n->problems_json with the suit's problems and requested changes, and sets n->blocking_count
+ * to the number that block a draft. This function and the next are in draft_problem_list.c. */
+enum gz_err next_steps_panel_list_problems(struct next_steps_panel_state *n);
+/* Returns the whole panel as JSON, for a loan on which staff have decided not to sue through this
+ * system. */
+json_t     *next_steps_panel_not_suing_json(const struct next_steps_panel_state *n,
+                                            const struct open_item_answer       *decision);

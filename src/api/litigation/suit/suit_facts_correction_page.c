@@ -1,0 +1,455 @@
+#include "api/litigation/suit/suit_facts_correction_page.h"
+
+#include <string.h>
+
+#include "api/litigation/suit/suit_correction_actions.h"
+#include "api/page_form_upload.h"
+#include "app/litigation/collected/fill_suit_from_collected_data.h"
+#include "app/litigation/correction/correct_suit.h"
+#include "app/litigation/correction/correction_history.h"
+#include "app/litigation/draft/suit_fact_provenance.h"
+#include "app/litigation/suit/records_cited_by_exhibit.h"
+#include "app/litigation/suit/apply_record_corrections.h"
+#include "app/litigation/suit/suit_manual_edits.h"
+#include "app/litigation/suit/suit_evidence_list.h"
+#include "base/beijing.h"
+#include "base/refusal.h"
+#include "host/json_path.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+
+struct fact_correction_page_state {
+    struct next_draft_preview draft;
+    json_t                   *correction_history, *fact_sources;
+    const json_t             *drafted_evidence; /* The evidence of the last draft, or NULL. */
+    bool                      may_correct;
+};
+
+static void fact_correction_page_fini(struct fact_correction_page_state *p)
+{
+    next_draft_preview_fini(&p->draft);
+    json_decref(p->correction_history);
+    json_decref(p->fact_sources);
+}
+
+/* A fact sheet is a titled group of facts on the page. In a sheet and in each of its entries,
+ * `json` owns the other members. `actions` is NULL if the user may not make corrections, so that
+ * appending to it does nothing. */
+struct fact_sheet {
+    json_t *json, *entries, *actions;
+};
+struct fact_sheet_entry {
+    json_t *json, *value, *actions;
+};
+
+/* Adds an empty array of actions ("acts") to a row. Returns the array if the user may make
+ * corrections, and otherwise NULL. */
+static json_t *add_empty_actions_array(const struct fact_correction_page_state *p, json_t *row)
+{
+    json_t *actions = json_array();
+    return json_object_set_new(row, "acts", actions) == 0 && p->may_correct ? actions : NULL;
+}
+
+static struct fact_sheet fact_sheet_new(const struct fact_correction_page_state *p,
+                                        const char                              *title)
+{
+    json_t *entries = json_array();
+    json_t *shown = json_pack("{s:s, s:o}", "title", title, "entries", entries);
+    return (struct fact_sheet){shown, shown == NULL ? NULL : entries,
+                               add_empty_actions_array(p, shown)};
+}
+
+/* Appends a labelled value to a sheet. Takes ownership of `value`. */
+static struct fact_sheet_entry add_fact_sheet_entry(const struct fact_correction_page_state *p,
+                                                    struct fact_sheet sheet, const char *label,
+                                                    json_t *value)
+{
+    json_t *shown = json_pack("{s:s, s:o}", "label", label, "value", value);
+    if (json_array_append_new(sheet.entries, shown) != 0) return (struct fact_sheet_entry){0};
+    return (struct fact_sheet_entry){shown, value, add_empty_actions_array(p, shown)};
+}
+
+/* Returns the latest row of the correction history about this field of the defendant, or of the
+ * suit if `defendant` is NULL. */
+static json_t *find_correction_row(const struct fact_correction_page_state *p,
+                                   const json_t *defendant, const char *member)
+{
+    json_t *found = NULL;
+    JSON_EACH(row, p->correction_history) {
+        const char *key = json_member_str(row, "party");
+        if (strcmp(json_member_str(row, "member"), member) == 0 &&
+            (defendant == NULL ? key[0] == 0
+                               : next_draft_find_defendant(&p->draft, key) == defendant))
+            found = row;
+    }
+    return found;
+}
+
+/* Returns the row of the correction history about the item of evidence that `evidence_ref`
+ * identifies, or NULL. */
+static json_t *find_correction_of_evidence(const struct fact_correction_page_state *p,
+                                           const json_t                            *evidence_ref)
+{
+    JSON_EACH(row, p->correction_history)
+        if (json_equal(json_object_get(row, "slot"), evidence_ref)) return row;
+    return NULL;
+}
+
+static json_t *find_list_item_correction(const struct fact_correction_page_state *p,
+                                         const json_t                            *item)
+{
+    return find_correction_of_evidence(
+        p, json_object_get(suit_manual_edit_that_added_item(p->draft.corrections, item), "slot"));
+}
+
+static bool has_corrected_value(struct fact_sheet_entry entry, const json_t *correction)
+{
+    return bytes_starts(json_member_bytes(correction, "after"), json_string_bytes(entry.value));
+}
+
+/* Shows where a fact's value comes from. If the value is that of `correction`, the fact's latest
+ * manual correction, the JSON field "changed" is set to the correction. Otherwise the field
+ * "source" names the record `source`, or the settings if that is NULL. */
+static void set_fact_origin(struct fact_sheet_entry entry, json_t *correction, const json_t *source)
+{
+    if (json_string_length(entry.value) == 0) return;
+    if (has_corrected_value(entry, correction)) json_object_set(entry.json, "changed", correction);
+    else if (source == NULL) json_object_set_new(entry.json, "source", json_string("诉讼设置"));
+    else
+        json_object_set_new(entry.json, "source",
+                            json_sprintf("%s记录%s%s", json_member_str(source, "record"),
+                                         json_member_bytes(source, "system").n > 0 ? "，" : "",
+                                         json_member_str(source, "system")));
+}
+
+/* Returns the loan record from which a defendant's field comes. Returns NULL if `value` differs
+ * from that record's value, because staff have overridden it. */
+static const json_t *defendant_field_source(const struct fact_correction_page_state *p,
+                                            size_t defendant_index, const char *member,
+                                            const json_t *value)
+{
+    DEFER(json_unref) json_t *pointer = json_sprintf("/defendants/%zu/%s", defendant_index, member);
+    const json_t             *source = json_object_get(p->fact_sources, json_string_value(pointer));
+    return value == NULL || json_equal(json_object_get(source, "value"), value) ? source : NULL;
+}
+
+static void add_party_fact_to_sheet(const struct fact_correction_page_state *p,
+                                    size_t                                   defendant_index,
+                                    const struct correctable_party_fact     *fact,
+                                    struct fact_sheet                        sheet)
+{
+    const json_t *d = json_array_get(json_object_get(p->draft.suit, "defendants"), defendant_index);
+    const char   *value = json_string_value(json_path_get(d, fact->suit_field));
+    /* No document prints the identity number of a firm's head, so the page omits it if empty. If
+     * set, it must be correctable, because an invalid number prevents generating the documents. */
+    if (value == NULL && strcmp(fact->suit_field, "head/id_number") == 0) return;
+    const struct fact_sheet_entry entry =
+        add_fact_sheet_entry(p, sheet, fact->label, json_string(value == NULL ? "" : value));
+    json_t    *correction = find_correction_row(p, d, fact->suit_field);
+    /* A defendant whom staff added by hand has no source record, so no origin is shown for the
+     * facts that were not corrected later. */
+    const bool is_added =
+        next_draft_party_record(&p->draft, d) == NULL && find_correction_row(p, d, "joins") != NULL;
+    if (!is_added || has_corrected_value(entry, correction))
+        set_fact_origin(entry, correction,
+                        defendant_field_source(p, defendant_index, fact->suit_field, entry.value));
+    correction_offer_fact_form(&p->draft, d, fact, entry.actions);
+}
+
+static void add_guarantee_to_fact_sheet(const struct fact_correction_page_state *p,
+                                        size_t defendant_index, struct fact_sheet sheet)
+{
+    const json_t *d = json_array_get(json_object_get(p->draft.suit, "defendants"), defendant_index);
+    const json_t *guarantee = json_object_get(d, "guarantee");
+    if (guarantee == NULL && strcmp(json_member_str(d, "role"), "guarantor") != 0) return;
+    const struct fact_sheet_entry entry = add_fact_sheet_entry(
+        p, sheet, "保证合同", correction_form_display_text("guarantee", guarantee));
+    const struct voucher_record *r = next_draft_party_record(&p->draft, d);
+    const json_t *source = defendant_field_source(p, defendant_index, "guarantee/mode", NULL);
+    if (source == NULL && loan_field_value(&p->draft.facts, r, "guarantee.mode").n > 0)
+        source = defendant_field_source(p, defendant_index, "name", NULL);
+    set_fact_origin(entry, find_correction_row(p, d, "guarantee"), source);
+    correction_offer_defendant_form(&p->draft, d, "guarantee", guarantee != NULL ? "更正" : "填写",
+                                    entry.actions);
+}
+
+static json_t *describe_defendant(const json_t *defendant)
+{
+    const char *role = json_member_str(defendant, "role"),
+               *kind = json_member_str(defendant, "kind");
+    const char *of = json_member_str(json_object_get(defendant, "stands_for"), "name");
+    return json_sprintf("%s，%s%s%s%s",
+                        strcmp(role, "borrower") == 0    ? "借款人"
+                        : strcmp(role, "guarantor") == 0 ? "保证人"
+                                                         : "担保物所有人",
+                        strcmp(kind, "person") == 0 ? "自然人"
+                        : strcmp(kind, "firm") == 0 ? "企业"
+                                                    : "个体工商户",
+                        of[0] != 0 ? "，承担" : "", of, of[0] != 0 ? "的债务" : "");
+}
+
+static json_t *defendant_fact_sheet_json(const struct fact_correction_page_state *p,
+                                         size_t                                   defendant_index)
+{
+    const json_t *all = json_object_get(p->draft.suit, "defendants"),
+                 *d = json_array_get(all, defendant_index);
+    DEFER(json_unref) json_t *label = defendant_unique_display_name(all, d);
+    const bool                is_heir = json_object_get(d, "stands_for") != NULL;
+    const struct fact_sheet   sheet = fact_sheet_new(p, json_string_value(label));
+    json_object_set_new(sheet.json, "says", describe_defendant(d));
+    (void)json_object_set(sheet.json, "changed", find_correction_row(p, d, "joins"));
+    for (const struct correctable_party_fact *f = party_facts; f < party_facts + party_facts_n; f++)
+        if (json_member_bytes(d, "kind").n > 0 &&
+            party_fact_applies_to_kind(f, json_member_str(d, "kind")))
+            add_party_fact_to_sheet(p, defendant_index, f, sheet);
+    add_guarantee_to_fact_sheet(p, defendant_index, sheet);
+    correction_offer_defendant_form(&p->draft, d, "unsued", NULL, sheet.actions);
+    correction_offer_defendant_form(&p->draft, d, "successor", is_heir ? "添加债务承担人" : NULL,
+                                    sheet.actions);
+    return sheet.json;
+}
+
+static json_t *other_defendants_sheet_json(const struct fact_correction_page_state *p)
+{
+    const struct fact_sheet sheet = fact_sheet_new(p, "其他被告");
+    JSON_EACH(row, p->correction_history) {
+        const char *key = json_member_str(row, "party");
+        if (strcmp(json_member_str(row, "member"), "sued") != 0 ||
+            next_draft_find_defendant(&p->draft, key) != NULL)
+            continue;
+        const struct fact_sheet_entry entry =
+            add_fact_sheet_entry(p, sheet, json_member_str(row, "name"), json_string("不列为被告"));
+        set_fact_origin(entry, row, NULL);
+        correction_offer_form(
+            &p->draft,
+            (struct correction_form_button){.form_name = "sued",
+                                            .fixed_fields = json_pack("{s:s}", "party", key)},
+            entry.actions);
+    }
+    correction_offer_form(&p->draft, (struct correction_form_button){.form_name = "defendant"},
+                          sheet.actions);
+    return sheet.json;
+}
+
+static void offer_list_item_correction(const struct fact_correction_page_state *p, const char *form,
+                                       const char *name, json_t *item,
+                                       struct fact_sheet_entry entry)
+{
+    const json_t *known = name != NULL ? item : NULL;
+    correction_offer_form(
+        &p->draft,
+        (struct correction_form_button){form, name, json_pack("{s:O}", "item", item), known, NULL},
+        entry.actions);
+}
+
+static json_t *asset_fact_sheet_json(const struct fact_correction_page_state *p)
+{
+    const struct fact_sheet sheet = fact_sheet_new(p, "担保物");
+    JSON_EACH(asset, json_object_get(p->draft.suit, "collateral")) {
+        const struct fact_sheet_entry entry = add_fact_sheet_entry(
+            p, sheet, json_member_str(asset, "kind"), correction_form_display_text("thing", asset));
+        set_fact_origin(entry, find_list_item_correction(p, asset), NULL);
+        offer_list_item_correction(p, "thing", "更正", asset, entry);
+        offer_list_item_correction(p, "no_thing", NULL, asset, entry);
+    }
+    correction_offer_form(&p->draft, (struct correction_form_button){.form_name = "thing"},
+                          sheet.actions);
+    return sheet.json;
+}
+
+static json_t *remaining_facts_sheet_json(const struct fact_correction_page_state *p)
+{
+    static const struct {
+        const char *member, *label, *form, *undoing;
+    } groups[] = {{"preserved", "诉前保全", "preserved", "no_preserved"},
+                  {"preserve", "财产保全申请", "property", "no_property"}};
+    const struct correctable_party_fact *place =
+        party_fact_find_by_suit_field("", "contract/place");
+    const struct fact_sheet sheet = fact_sheet_new(p, "保全及其他");
+    for (size_t i = 0; i < COUNT_OF(groups); i++) {
+        const json_t                 *known = json_object_get(p->draft.suit, groups[i].member);
+        const struct fact_sheet_entry entry = add_fact_sheet_entry(
+            p, sheet, groups[i].label, correction_form_display_text(groups[i].form, known));
+        DEFER(json_unref) json_t *slot = json_sprintf("/%s", groups[i].member);
+        set_fact_origin(entry, find_correction_of_evidence(p, slot), NULL);
+        correction_offer_form(
+            &p->draft,
+            (struct correction_form_button){.form_name = groups[i].form,
+                                            .button_label = known != NULL ? "更正" : NULL,
+                                            .initial_values = known},
+            entry.actions);
+        if (known != NULL)
+            correction_offer_form(&p->draft,
+                                  (struct correction_form_button){.form_name = groups[i].undoing},
+                                  entry.actions);
+    }
+    const struct fact_sheet_entry entry = add_fact_sheet_entry(
+        p, sheet, place->label,
+        json_string(json_member_str(json_object_get(p->draft.suit, "contract"), "place")));
+    set_fact_origin(entry, find_correction_row(p, NULL, place->suit_field),
+                    json_object_get(p->fact_sources, "/contract/place"));
+    correction_offer_fact_form(&p->draft, NULL, place, entry.actions);
+    return sheet.json;
+}
+
+static json_t *cost_fact_sheet_json(const struct fact_correction_page_state *p)
+{
+    const struct fact_sheet sheet = fact_sheet_new(p, "实现债权的费用");
+    JSON_EACH(cost, p->draft.costs) {
+        const struct fact_sheet_entry entry = add_fact_sheet_entry(
+            p, sheet, json_member_str(cost, "name"), correction_form_display_text("cost", cost));
+        set_fact_origin(entry, find_list_item_correction(p, cost), NULL);
+        offer_list_item_correction(p, "no_cost", NULL, cost, entry);
+    }
+    correction_offer_form(&p->draft, (struct correction_form_button){.form_name = "cost"},
+                          sheet.actions);
+    return sheet.json;
+}
+
+/* Returns whether `evidence_ref`, an entry in the staff's list of added and excluded evidence,
+ * refers to `item` of the draft's evidence. That list identifies a copy by its original's ID, and
+ * gives no ID for a generated exhibit. */
+static bool is_same_evidence_item(const struct fact_correction_page_state *p, const json_t *item,
+                                  const json_t *evidence_ref)
+{
+    DEFER(cited_records_fini) struct cited_records cited = {0};
+    const struct voucher_record                   *r =
+        loan_record_by_evidence_number(&p->draft.facts, json_member_bytes(item, "id"));
+    struct bytes id = json_member_bytes(item, "id");
+    if (r == NULL || cited_records_find(&p->draft.facts, r, &cited) != GZ_OK) return false;
+    if (cited.n > 0) id = json_member_flag(item, "is_copy") ? cited.rows[0]->id : (struct bytes){0};
+    return bytes_eq(id, json_member_bytes(evidence_ref, "id")) &&
+           strcmp(json_member_str(item, "kind"), json_member_str(evidence_ref, "kind")) == 0 &&
+           strcmp(json_member_str(item, "about"), json_member_str(evidence_ref, "about")) == 0;
+}
+
+/* Returns true if the next draft will omit the item: staff have marked it unused, or have removed
+ * an item that they had added. */
+static bool is_evidence_excluded(const struct fact_correction_page_state *p, const json_t *item)
+{
+    const struct voucher_record *r =
+        loan_record_by_evidence_number(&p->draft.facts, json_member_bytes(item, "id"));
+    if (suit_evidence_is_adverse_to_bank(item)) return false;
+    JSON_EACH(named, json_object_get(p->draft.suit, "evidence"))
+        if (is_same_evidence_item(p, item, named))
+            return json_object_get(named, "is_unused") != NULL;
+    return r != NULL && bytes_eq(voucher_recorded(r, BYTES_LIT("records_n")), BYTES_LIT("0"));
+}
+
+/* Returns {"is_left_out","acts"} for each item of the draft's evidence, in the same order. They say
+ * whether the item is excluded, and which buttons it has. */
+static json_t *evidence_item_actions_json(const struct fact_correction_page_state *p)
+{
+    json_t *list = json_array();
+    JSON_EACH(item, p->drafted_evidence) {
+        const bool is_out = is_evidence_excluded(p, item);
+        json_t    *row = json_pack("{s:b}", "is_left_out", is_out),
+               *actions = add_empty_actions_array(p, row);
+        if (!is_out) correction_offer_replace_evidence(&p->draft, item, actions);
+        json_array_append_new(list, row);
+    }
+    return list;
+}
+
+static bool is_evidence_in_draft(const struct fact_correction_page_state *p,
+                                 const json_t                            *evidence_ref)
+{
+    JSON_EACH(item, p->drafted_evidence)
+        if (is_same_evidence_item(p, item, evidence_ref)) return true;
+    return false;
+}
+
+/* Lists the evidence that staff have added since the last draft, and the evidence they have
+ * excluded. */
+static json_t *evidence_fact_sheet_json(const struct fact_correction_page_state *p)
+{
+    const struct fact_sheet sheet = fact_sheet_new(p, "补充和不采用的证据");
+    JSON_EACH(named, json_object_get(p->draft.suit, "evidence")) {
+        const bool  is_unused = json_object_get(named, "is_unused") != NULL;
+        const char *called = json_member_str(named, "called");
+        if (!is_unused &&
+            (json_object_get(named, "is_added") == NULL || is_evidence_in_draft(p, named)))
+            continue;
+        const struct fact_sheet_entry entry = add_fact_sheet_entry(
+            p, sheet, is_unused ? "不采用" : "列入下一版本",
+            called[0] != 0 ? json_string(called)
+                           : evidence_display_name(json_member_str(named, "kind"),
+                                                   json_member_str(named, "about")));
+        (void)json_object_set(entry.json, "source", json_object_get(named, "proves"));
+        if (is_unused) offer_list_item_correction(p, "used", NULL, named, entry);
+        else correction_offer_replace_evidence(&p->draft, named, entry.actions);
+    }
+    correction_offer_add_evidence(&p->draft, "", "", sheet.actions);
+    return sheet.json;
+}
+
+static json_t *custom_complaint_texts_json(const struct fact_correction_page_state *p)
+{
+    static const struct form_field lines = {.type = TYPED_LINES};
+    json_t                        *list = json_array();
+    for (const struct complaint_custom_section *o = own_parts; o < own_parts + OWN_PARTS; o++) {
+        json_t *part = json_pack(
+            "{s:s, s:s, s:o, s:O*}", "name", o->name, "row",
+            complaint_form_row_of_custom_section(o, p->draft.suit), "text",
+            correction_field_display_text(&lines, json_object_get(p->draft.suit, o->suit_field)),
+            "changed", find_correction_row(p, NULL, o->suit_field));
+        correction_offer_complaint_text(&p->draft, o->key, add_empty_actions_array(p, part));
+        json_array_append_new(list, part);
+    }
+    return list;
+}
+
+enum gz_err suit_correctable_facts_json(const struct litigation_context *l,
+                                        const struct page_call *call, struct suit_view *v,
+                                        json_t **out)
+{
+    DEFER(json_unref)
+    json_t *drafted = v->row.id == 0 ? NULL : suit_evidence_list_items(v->suit);
+    DEFER(fact_correction_page_fini)
+    struct fact_correction_page_state p = {.may_correct =
+                                               account_role_allows(&call->who, ACT_SUIT_AMEND),
+                                           .drafted_evidence = drafted};
+    TRY(next_draft_preview_open(l, v->facts.matter, &v->loaded, date_in_beijing(call->now),
+                                &p.draft));
+    TRY(correction_history_list(l->db, &p.draft.facts, p.draft.corrections, 0,
+                                &p.correction_history));
+    if (p.draft.suit == NULL) {
+        *out = json_pack("{s:O, s:[], s:[], s:[], s:[]}", "story", p.correction_history,
+                         "defendants", "others", "items", "own");
+        return *out == NULL ? GZ_MEMORY : GZ_OK;
+    }
+    TRY(suit_field_source_records_json(&p.draft.facts, p.draft.suit, &p.fact_sources));
+    TRY(add_sources_of_collected_suit_fields(p.draft.collected, p.draft.suit, p.fact_sources));
+    TRY(suit_add_provenance_of_corrections(&p.draft.facts, p.draft.collected, p.draft.suit,
+                                           p.fact_sources));
+    json_t *defendants = json_array();
+    for (size_t i = 0; i < json_array_size(json_object_get(p.draft.suit, "defendants")); i++)
+        json_array_append_new(defendants, defendant_fact_sheet_json(&p, i));
+    *out = json_pack("{s:O, s:o, s:[o, o, o], s:o, s:o, s:o, s:o}", "story", p.correction_history,
+                     "defendants", defendants, "others", other_defendants_sheet_json(&p),
+                     asset_fact_sheet_json(&p), remaining_facts_sheet_json(&p), "costs",
+                     cost_fact_sheet_json(&p), "evidence", evidence_fact_sheet_json(&p), "items",
+                     evidence_item_actions_json(&p), "own", custom_complaint_texts_json(&p));
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+enum gz_err suit_facts_apply_correction(const struct litigation_context *l, struct page_call *call,
+                                        const struct suit_view *v, json_t **out)
+{
+    struct correction_request r = {.by = &call->who,
+                                   .permit = &call->permit,
+                                   .now = call->now,
+                                   .loan = v->facts.matter,
+                                   .reference = v->row.reference,
+                                   .body = call->body};
+    for (struct bytes file; page_call_get_uploaded_file(call, "file", r.files_n + 1, &file);) {
+        if (r.files_n == CORRECTION_FILES_MAX)
+            return refuse(&call->why, GZ_MALFORMED,
+                          "每次最多上传 10 个文件：请合并为一个 PDF，或分次上传");
+        r.files[r.files_n++] = file;
+    }
+    TRY(suit_apply_correction(l, &r, &call->why));
+    *out = json_pack("{s:s}", "says",
+                     v->row.id == 0 ? "已保存，起草时采用。" : "已保存，下一版本采用。");
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}

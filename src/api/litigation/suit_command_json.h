@@ -1,0 +1,37 @@
+/* Encodes suits as JSON for the commands of suit_commands.h. All results are new references. */
+#pragma once
+#include "app/litigation/correction/suit_changes_since_draft.h"
+#include "app/litigation/litigation_context.h"
+#include "store/people/user_account.h"
+
+/* What currently stands in the way of a drafted suit: screening results and later changes to its
+ * loan. */
+struct suit_problems {
+    struct screening_results findings;
+    struct suit_changes      changes; /* The loan's changes since drafting. */
+};
+/* Frees the contents; for use with DEFER. */
+void        suit_problems_fini(struct suit_problems *c);
+/* Finds the current problems of a stored suit, such as changes to the loan since drafting.
+ * GZ_ERASED: the loan's data were destroyed. */
+enum gz_err suit_problems_read(const struct litigation_context *l, struct loaded_suit *s,
+                               struct suit_problems *out);
+/* Encodes an already loaded suit as JSON, without its documents. `problems` must come from
+ * suit_problems_read. */
+enum gz_err suit_with_problems_json(const struct litigation_context *l, struct loaded_suit *s,
+                                    const struct suit_problems *problems, json_t **out);
+
+enum gz_err suit_list_command_json(const struct litigation_context *l, json_t **out);
+enum gz_err suit_show_command_json(const struct litigation_context *l, struct bytes reference,
+                                   bool with_documents, json_t **out, struct buf *why);
+/* Returns {"suits": [...]} with the result of suit_show_command_json for each of 1 to
+ * SHOWN_TOGETHER_MAX references, computed on all cores. If any suit fails, the call fails and *why
+ * names the first. */
+enum gz_err suit_show_many_command_json(const struct litigation_context *l,
+                                        const json_t *references, bool with_documents, json_t **out,
+                                        struct buf *why);
+/* Drafts suits for the loans that the request names, like the command "draft" of POST
+ * /control/cases. If the request has "loans", a list of loan IDs, the response reports on each of
+ * them. */
+enum gz_err suit_draft_command_json(const struct litigation_context *l, const struct account *by,
+                                    const json_t *request, json_t **out, struct buf *why);

@@ -1,0 +1,260 @@
+#include "api/litigation/suit_commands.h"
+
+#include <string.h>
+
+#include "api/litigation/suit_command_json.h"
+#include "api/litigation/filing_status_json.h"
+#include "api/litigation/document_seal_status_json.h"
+#include "api/upload_size_limits.h"
+#include "api/socket_command_helpers.h"
+#include "app/error_advice.h"
+#include "app/litigation/filing/detect_lost_filing.h"
+#include "app/litigation/filing/file_suit.h"
+#include "app/litigation/filing/unknown_court_filings.h"
+#include "app/litigation/filing/review_suit_draft.h"
+#include "app/litigation/filing/electronic_seal_client.h"
+#include "app/litigation/filing/stamped_page_scans.h"
+#include "app/people/sign_in_lock_handling.h"
+#include "base/refusal.h"
+#include "core/base64.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+
+struct suit_command_context {
+    const struct case_site          *site;
+    const struct litigation_context *l;
+};
+
+/* --- commands that list, draft and review suits ----------------------------------------------- */
+
+static enum gz_err run_suit_list_command(const struct suit_command_context *c,
+                                         const struct account *who, const json_t *request,
+                                         json_t **answer, struct buf *why)
+{
+    (void)who, (void)request, (void)why;
+    return suit_list_command_json(c->l, answer);
+}
+
+static enum gz_err run_suit_show_command(const struct suit_command_context *c,
+                                         const struct account *who, const json_t *request,
+                                         json_t **answer, struct buf *why)
+{
+    const json_t *references = json_object_get(request, "references");
+    const bool    wants_papers = json_member_flag(request, "papers");
+    (void)who;
+    if (references != NULL)
+        return suit_show_many_command_json(c->l, references, wants_papers, answer, why);
+    return suit_show_command_json(c->l, command_request_string_field(request, "reference"),
+                                  wants_papers, answer, why);
+}
+
+static enum gz_err run_suit_draft_command(const struct suit_command_context *c,
+                                          const struct account *who, const json_t *request,
+                                          json_t **answer, struct buf *why)
+{
+    return suit_draft_command_json(c->l, who, request, answer, why);
+}
+
+static enum gz_err run_suit_review_command(const struct suit_command_context *c,
+                                           const struct account *who, const json_t *request,
+                                           json_t **answer, struct buf *why)
+{
+    const struct bytes               act = command_request_string_field(request, "act");
+    const struct suit_review_request r = {
+        .action = bytes_eq(act, BYTES_LIT("approve"))  ? SUIT_APPROVE
+                  : bytes_eq(act, BYTES_LIT("return")) ? SUIT_RETURN
+                                                       : SUIT_DROP,
+        .reference = command_request_string_field(request, "reference"),
+        .version = (uint64_t)json_member_int(request, "version"),
+        .are_warnings_confirmed = json_member_flag(request, "confirm"),
+        .reason = command_request_string_field(request, "reason")};
+    TRY(suit_apply_review(c->l, who, &r, clock_now(), why));
+    return suit_show_command_json(c->l, r.reference, false, answer, why);
+}
+
+/* --- commands that check, file, seal and follow up a suit at the court ------------------------ */
+
+static enum gz_err run_court_precheck_command(const struct suit_command_context *c,
+                                              const struct account *who, const json_t *request,
+                                              json_t **answer, struct buf *why)
+{
+    (void)who;
+    return suit_precheck_at_court(c->l, c->site->court,
+                                  command_request_string_field(request, "reference"), answer, why);
+}
+
+static enum gz_err run_suit_status_command(const struct suit_command_context *c,
+                                           const struct account *who, const json_t *request,
+                                           json_t **answer, struct buf *why)
+{
+    (void)who;
+    TRY(filings_of_suits_json(c->l->db, command_request_string_field(request, "reference"), answer,
+                              why));
+    TRY(filings_add_task_details_to_json(c->l, *answer));
+    const bool wants_papers = json_member_flag(request, "papers");
+    return wants_papers ? filings_add_documents_to_json(c->l->bank, c->l->db, *answer) : GZ_OK;
+}
+
+static enum gz_err run_file_suit_command(const struct suit_command_context *c,
+                                         const struct account *who, const json_t *request,
+                                         json_t **answer, struct buf *why)
+{
+    DEFER(json_unref) json_t *answers = NULL;
+    const struct bytes        reference = command_request_string_field(request, "reference");
+    TRY(suit_preview_supplement_answers(c->l, reference, &answers));
+    enum gz_err e = suit_submit_to_court(c->l, who, reference,
+                                         command_request_string_field(request, "batch"), why);
+    if (e == GZ_CONFLICT)
+        e = suit_refile_if_court_lost_it(c->l, c->site->court, who, reference, why);
+    TRY(e);
+    c->site->filed(c->site->ctx);
+    TRY(run_suit_status_command(c, who, request, answer, why));
+    return answers == NULL || json_object_set(*answer, "answers", answers) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err decode_request_file(const json_t *request, struct buf *out, struct buf *why)
+{
+    const struct bytes text = command_request_string_field(request, "request");
+    TRY(buf_reserve(out, base64_decoded_max(text.n)));
+    const enum gz_err e = base64_decode(BASE64_STD_PADDED, text, out->p, out->cap, &out->n);
+    if (e != GZ_OK) (void)buf_add_str(why, "request: Base64");
+    return e;
+}
+
+static enum gz_err run_suit_seal_command(const struct suit_command_context *c,
+                                         const struct account *who, const json_t *request,
+                                         json_t **answer, struct buf *why)
+{
+    DEFER(suit_fini) struct suit s = {0};
+    DEFER(buf_fini) struct buf   scan = {0};
+    const enum gz_err            e =
+        suit_get(c->l->db, command_request_string_field(request, "reference"), &s);
+    if (e == GZ_MISSING) (void)buf_add_str(why, "该编号的案件不存在");
+    TRY(e);
+    TRY(decode_request_file(request, &scan, why));
+    const struct manual_seal_confirmation word = {command_request_string_field(request, "paper"),
+                                                  .replacement_scan = buf_bytes(&scan)};
+    const bool                            is_again = json_member_flag(request, "again");
+    const enum gz_err                     in_hand = suit_check_sealing_allowed(c->l, &s, why);
+    /* GZ_CONFLICT means that the suit is already filed. That is an error only if the user sends a
+     * stamped scan or asks to seal again (--again). Otherwise the command just reports the state of
+     * the documents' seals. */
+    if (in_hand != GZ_CONFLICT || word.document.n > 0 || is_again) TRY(in_hand);
+    why->n = 0;
+    if (word.document.n > 0) TRY(document_scan_confirm_seal(c->l, who, &s, &word, why));
+    else if (in_hand == GZ_OK && seal_service_is_configured(c->l))
+        TRY(suit_check_and_seal_documents(
+            c->l, who, &s, (struct documents_to_seal_selection){.replaces_seals = is_again}, why));
+    const struct seal_page_request_context v = {.l = c->l, .who = who};
+    struct suit_seal_summary               sealed;
+    TRY(suit_seal_summary_build(&v, &s, &sealed));
+    *answer = sealed.suit_json;
+    const bool wants_papers = json_member_flag(request, "papers");
+    return wants_papers ? suit_add_document_pdfs_to_json(c->l, &s, *answer) : GZ_OK;
+}
+
+static enum gz_err run_withdraw_or_amend_command(const struct suit_command_context *c,
+                                                 const struct account *who, const json_t *request,
+                                                 json_t **answer, struct buf *why)
+{
+    DEFER(buf_fini) struct buf pdf = {0};
+    TRY(decode_request_file(request, &pdf, why));
+    if (pdf.n > WITHDRAWAL_PAPER_MAX) return refuse(why, GZ_LIMIT, WITHDRAWAL_PAPER_TOO_LARGE);
+    const bool amends = bytes_eq(command_request_string_field(request, "act"), BYTES_LIT("amend"));
+    const struct withdraw_or_amend_request r = {amends ? SUIT_AMENDMENT : SUIT_WITHDRAWAL,
+                                                buf_bytes(&pdf)};
+    TRY(suit_submit_withdrawal_or_amendment(
+        c->l, who, command_request_string_field(request, "reference"), r, why));
+    c->site->filed(c->site->ctx);
+    return run_suit_status_command(c, who, request, answer, why);
+}
+
+static enum gz_err run_finish_task_command(const struct suit_command_context *c,
+                                           const struct account *who, const json_t *request,
+                                           json_t **answer, struct buf *why)
+{
+    const struct bytes reference = command_request_string_field(request, "reference");
+    const struct bytes task = command_request_string_field(request, "task");
+    const enum gz_err  e =
+        unknown_court_filing_needs_staff(unknown_court_filing_state_from_name(task))
+             ? unknown_filing_dismiss(c->l->db, who, reference, why)
+             : filing_finish_task(c->l->db, who, reference, request, why);
+    if (e == GZ_MISSING && why->n == 0)
+        (void)buf_add_str(why, "该待办不存在：见 guzheng case status");
+    TRY(e);
+    TRY(filings_of_suits_json(c->l->db, (struct bytes){0}, answer, why));
+    return filings_add_task_details_to_json(c->l, *answer);
+}
+
+/* Assigns to a loan a filing that the court lists but the bank's database lacks. The background job
+ * for filings imports the filing as soon as the court responds. */
+static enum gz_err run_link_filing_to_loan_command(const struct suit_command_context *c,
+                                                   const struct account *who, const json_t *request,
+                                                   json_t **answer, struct buf *why)
+{
+    TRY(unknown_filing_assign_to_loan(c->l, who, command_request_string_field(request, "reference"),
+                                      command_request_string_field(request, "contract_no"), why));
+    c->site->list_court(c->site->ctx);
+    TRY(filings_of_suits_json(c->l->db, (struct bytes){0}, answer, why));
+    return filings_add_task_details_to_json(c->l, *answer);
+}
+
+static const struct {
+    const char *route;
+    enum gz_err (*run)(const struct suit_command_context *c, const struct account *who,
+                       const json_t *request, json_t **answer, struct buf *why);
+    bool needs_court;
+} acts[] = {{"POST /control/cases:list", run_suit_list_command, false},
+            {"POST /control/cases:show", run_suit_show_command, false},
+            {"POST /control/cases:draft", run_suit_draft_command, false},
+            {"POST /control/cases:approve", run_suit_review_command, false},
+            {"POST /control/cases:return", run_suit_review_command, false},
+            {"POST /control/cases:drop", run_suit_review_command, false},
+            {"POST /control/cases:check", run_court_precheck_command, true},
+            {"POST /control/cases:seal", run_suit_seal_command, false},
+            {"POST /control/cases:file", run_file_suit_command, true},
+            {"POST /control/cases:status", run_suit_status_command, false},
+            {"POST /control/cases:withdraw", run_withdraw_or_amend_command, true},
+            {"POST /control/cases:amend", run_withdraw_or_amend_command, true},
+            {"POST /control/cases:done", run_finish_task_command, false},
+            {"POST /control/cases:take", run_link_filing_to_loan_command, true}};
+
+static enum gz_err refuse_unknown_command(struct buf *why)
+{
+    return refuse(why, GZ_MALFORMED,
+                  "act: list, show, draft, approve, return, drop, check, seal, file, "
+                  "status, withdraw, amend, done or take");
+}
+
+static enum gz_err authorise_and_run_command(struct case_site *site, const struct http_request *r,
+                                             const json_t *request, json_t **answer,
+                                             struct buf *why)
+{
+    struct routed  found;
+    struct account who;
+    if (route_find(AT_BANK_SOCKET, r, request, &found) != GZ_OK) return refuse_unknown_command(why);
+    DEFER(litigation_context_release) struct litigation_context *l = NULL;
+    SIGN_IN_LOCK_TAKE(site->lock);
+    TRY(litigation_context_acquire(site->pool, &l, why));
+    l->serial_lock = &site->lock;
+    const struct suit_command_context c = {site, l};
+    TRY(command_authorise_user(l->db, found.route, request, &who, why));
+    for (size_t i = 0; i < COUNT_OF(acts); i++) {
+        if (!route_is(found.route, acts[i].route)) continue;
+        if (!acts[i].needs_court || site->court != NULL)
+            return acts[i].run(&c, &who, request, answer, why);
+        return refuse(why, GZ_MISSING, advice_text_for_web(ADVICE_NO_COURT_API));
+    }
+    return refuse_unknown_command(why);
+}
+
+enum gz_err suit_commands_handle_request(void *ctx, const struct http_request *r,
+                                         struct http_reply *reply)
+{
+    DEFER(json_unref) json_t  *request = json_parse(r->body);
+    DEFER(json_unref) json_t  *answer = NULL;
+    DEFER(buf_fini) struct buf why = {0};
+    const enum gz_err          e = authorise_and_run_command(ctx, r, request, &answer, &why);
+    return command_write_reply(e, answer, &why, reply);
+}

@@ -1,7 +1,0 @@
-/* Returns the callbacks with which bank or court staff sign in to the web UI by name and
- * password. */
-#pragma once
-#include "api/page_site.h"
-#include "store/db/db_pool.h"
-
-struct page_authenticator page_staff_authenticator(struct db_pool *pool);

@@ -1,0 +1,40 @@
+/* Finds the contract and case that an audit log line is about, and the log objects that a contract
+ * or case number stands for. These numbers are never stored in the log, because it is unencrypted
+ * and is kept after a loan's data are destroyed. */
+#pragma once
+#include "app/audit/audit_search.h"
+#include "app/bank.h"
+
+struct court;
+struct deadline_cache;
+struct suit_list_cache;
+/* Caches the contract and case numbers that one request looks up for audit log lines. The caller
+ * sets the first five members. */
+struct audit_object_resolver {
+    const struct bank      *bank;
+    struct db              *db;
+    /* The court platform's shared state; NULL on the bank's server. */
+    const struct court     *court;
+    /* The cached list of suits. NULL at a court, and at a bank without a web UI. */
+    struct suit_list_cache *suit_cache;
+    /* The cache of deadlines. NULL at a court, and at a bank without a web UI. */
+    struct deadline_cache  *deadlines;
+    /* Caches of contract numbers, cases, and the case numbers that staff have typed in. */
+    json_t                 *contracts, *cases, *entered_case_numbers;
+    /* The loan whose contract number the auditor has typed. Other contract numbers are masked. */
+    char                    typed_loan[AUDIT_NAME_SIZE];
+    /* True once the auditor's search term has matched a loan or a case. */
+    bool                    has_search_match;
+};
+/* Frees the caches; for use with DEFER. */
+void audit_object_resolver_fini(struct audit_object_resolver *o);
+
+/* Converts the auditor's search term (search->object) into the IDs to look for in the audit log.
+ * The term may be a contract number, a suit's reference, a court's case number or any other number
+ * in the log. */
+enum gz_err audit_object_resolve_search_term(struct audit_object_resolver *o,
+                                             struct audit_search          *search);
+/* Adds to `line_json`, the JSON shown for an audit log line, what the line is about: `object`,
+ * `contract_no`, `reference` and `case_number`. */
+enum gz_err audit_line_add_contract_and_case(struct audit_object_resolver *o,
+                                             const json_t *audit_line, json_t *line_json);

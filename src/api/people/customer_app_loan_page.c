@@ -1,0 +1,159 @@
+/* One loan for its borrower or guarantor: the repayment plan, the repayments and the amount owed
+ * today. */
+#include "api/people/customer_app_loan_page.h"
+
+#include "app/litigation/history/loan_debt.h"
+#include "app/litigation/settings/suit_settings.h"
+#include "app/loan/loan_claim_calculation.h"
+#include "app/loan/conflicting_borrowers.h"
+#include "app/loan/customer_loan_summary.h"
+#include "app/people/customer_loans.h"
+#include "base/beijing.h"
+#include "host/json_object_builder.h"
+#include "host/json_ref.h"
+#include "store/evidence/search.h"
+
+void customer_app_loan_fini(struct customer_app_loan *l)
+{
+    loan_facts_fini(&l->facts);
+    db_close(&l->request.db);
+}
+
+static enum gz_err read_party_loan(const struct page_call *call, enum loan_record_filter filter,
+                                   struct customer_app_loan *l)
+{
+    const struct customer_app_request *v = &l->request;
+    uint8_t                            person[PERSON_HASH_SIZE];
+    int64_t                            loan_id;
+    const char                        *why;
+    TRY(customer_identity_hash_of_account(&call->who, person));
+    TRY(search_matter(v->db, call->path_values[0], &loan_id));
+    TRY(customer_check_loan_access(v->db, person, loan_id));
+    TRY((filter == RECORDS_ALL ? loan_facts_read_with_unpublished : loan_facts_read)(
+        v->bank, v->db, false, call->path_values[0], &l->facts, &why));
+    TRY(customer_find_role_in_loan(v->bank, v->db, &l->facts, person, &l->customer));
+    return loan_has_conflicting_borrowers(&l->facts) ? GZ_MISSING : GZ_OK;
+}
+
+enum gz_err customer_app_loan_open(const struct customer_app_context *app, struct page_call *call,
+                                   enum loan_record_filter filter, struct customer_app_loan *out)
+{
+    out->request = (struct customer_app_request){app->bank, NULL, settings_shelf_now(app->shelf)};
+    TRY(db_session_open(app->bank->pool, &out->request.db));
+    const enum gz_err e = read_party_loan(call, filter, out);
+    if (e == GZ_MISSING) TRY(buf_add_str(&call->why, "没有找到这笔贷款。请回到首页再看一次。"));
+    return e;
+}
+
+static json_t *loan_sums_json(struct loan_sums s)
+{
+    return json_pack(
+        "{s:o, s:o, s:o, s:o, s:o}", "principal", json_of_money(money_of_fen(s.principal)),
+        "interest", json_of_money(money_of_fen(s.interest)), "penalty",
+        json_of_money(money_of_fen(s.penalty)), "compound", json_of_money(money_of_fen(s.compound)),
+        "total", json_of_money(money_of_fen(loan_sums_total(s))));
+}
+
+/* Appends a loan note's instalments. A past one shows the planned amounts, and an upcoming one what
+ * is left to pay. */
+static void add_instalment_rows(const struct loan_calc_result     *calculation,
+                                const struct loan_note            *note,
+                                const struct payment_instructions *pay, struct date today,
+                                json_t *plan)
+{
+    for (const struct loan_instalment *row = note->rows; row < note->rows + note->rows_n; row++) {
+        struct upcoming_instalment shown = {
+            .on = date_of_days(row->due), {.principal = row->principal, .interest = row->interest}};
+        if (note->plans_n == 0 || row->is_early_repayment) continue;
+        if (row->adjusted_due >= days_since_1970_or_zero(today)) {
+            shown = customer_loan_instalment_remainder(calculation, note, row, today);
+            if (shown.on.year == 0 ||
+                identifier_list_contains(pay->notes_without_schedule, note->no))
+                continue;
+        }
+        json_array_append_new(
+            plan, JSON_OBJECT_OF(PUT("on", shown.on), PUT("sums", loan_sums_json(shown.sums)),
+                                 PUT_IF(shown.differs_from_plan, "is_recounted", json_true())));
+    }
+}
+
+static enum gz_err add_loan_note_schedules_to_json(const struct loan_calc_result     *calculation,
+                                                   const struct payment_instructions *pay,
+                                                   struct date today, json_t *loan)
+{
+    json_t *plan = json_array(), *payments = json_array();
+    int64_t drawn = 0;
+    bool    is_called = false;
+    for (const struct loan_note *n = calculation->notes;
+         n < calculation->notes + calculation->notes_n; n++) {
+        drawn += n->drawn;
+        is_called |= n->accelerated_on <= days_since_1970_or_zero(today);
+        add_instalment_rows(calculation, n, pay, today, plan);
+        for (size_t i = 0; i < n->payments_n; i++) {
+            const struct loan_entry *e = n->payments[i];
+            json_array_append_new(
+                payments, json_pack("{s:o, s:o, s:b}", "on", json_of_date(date_of_days(e->day)),
+                                    "sums", loan_sums_json(loan_sums_of_repayment(e)),
+                                    "is_remitted", loan_entry_text_is(e, LOAN_CHANNEL, "减免")));
+        }
+    }
+    json_t *members = json_pack("{s:o, s:o, s:o, s:b}", "plan", plan, "payments", payments, "drawn",
+                                json_of_money(money_of_fen(drawn)), "is_called", is_called);
+    return json_object_update_new(loan, members) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* Adds the overdue amount under the contract alone, because including a suit's costs would reveal
+ * the suit before it is served. Adds nothing during a settlement plan, after a court's decision, or
+ * if the debt is sold. */
+static enum gz_err add_overdue_sum(const struct customer_loan_with_suit *p,
+                                   struct customer_loan_query query, json_t *loan)
+{
+    struct loan_debt debt;
+    struct loan_sums now, next;
+    if (p->history == NULL || p->payment_due.due.ground == GROUND_PLAN) return GZ_OK;
+    TRY(loan_debt_on_day(p->history, (struct debt_suit_and_party_filter){0}, query.day, &debt));
+    if (debt.basis != DEBT_CONTRACT || debt.is_sold || debt.has_unreliable_records ||
+        debt.is_enforced_with_shortfall)
+        return GZ_OK;
+    enum gz_err e = customer_loan_calculate_arrears(&query, &now);
+    query.day = date_of_days(date_to_days(query.day) + 1);
+    if (e == GZ_OK) e = customer_loan_calculate_arrears(&query, &next);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    json_t *owed = json_pack("{s:o, s:o}", "today", loan_sums_json(now), "tomorrow",
+                             json_of_money(money_of_fen(loan_sums_total(next))));
+    return json_put(loan, "owed", owed);
+}
+
+static json_t *loan_contract_json(const struct customer_loan_with_suit *p)
+{
+    const struct loan_facts     *f = &p->facts;
+    const struct voucher_record *r = loan_first_contract(f);
+    return json_pack("{s:o, s:o, s:o, s:o, s:o}", "record", json_of_bytes_or_null(r->id), "number",
+                     json_of_bytes_or_null(loan_field_value(f, r, "contract_no")), "rate",
+                     json_of_bytes_or_null(loan_field_value(f, r, "rate")), "branch",
+                     json_of_bytes_or_null(loan_field_value(f, r, "sub_branch")), "account_tail",
+                     json_of_bytes_or_null(repayment_account_last_digits(f, &p->customer)));
+}
+
+enum gz_err customer_app_get_loan(void *site, struct page_call *call, json_t **answer)
+{
+    DEFER(customer_app_loan_fini) struct customer_app_loan             l = {0};
+    DEFER(customer_loan_with_suit_fini) struct customer_loan_with_suit p = {0};
+    DEFER(loan_claim_fini) struct loan_claim                           claim = {0};
+    const struct date            today = date_in_beijing(call->now);
+    struct customer_loan_summary brief;
+    TRY(customer_app_loan_open(site, call, RECORDS_PUBLISHED, &l));
+    TRY(customer_loan_with_suit_load(&l.request, call->now, &l.facts, &l.customer, &p));
+    const struct customer_loan_query ask = {
+        &p.facts, suit_settings_interest_rules(l.request.suit_settings, &p.facts), today,
+        p.payment_due.settled_notes};
+    TRY(customer_loan_summary_calculate(&ask, &brief));
+    TRY(loan_claim_calculate(&p.facts, ask.interest_rules, date_of_days(date_to_days(today) + 1),
+                             &claim));
+    DEFER(json_unref) json_t *loan = json_pack("{s:o}", "contract", loan_contract_json(&p));
+    TRY(add_loan_note_schedules_to_json(&claim.calculation, &p.payment_due, today, loan));
+    TRY(customer_app_add_amount_due(&p, loan));
+    if (brief.is_up_to_date && brief.overdue_since.year != 0) TRY(add_overdue_sum(&p, ask, loan));
+    *answer = json_incref(loan);
+    return GZ_OK;
+}

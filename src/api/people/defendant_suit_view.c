@@ -1,0 +1,327 @@
+/* Encodes a suit for its defendant's phone page. */
+#include <string.h>
+
+#include "api/people/customer_app_handlers.h"
+#include "app/litigation/filing/debt_shown_to_defendant.h"
+#include "app/litigation/filing/documents_served_on_defendant.h"
+#include "app/litigation/suit/suit_evidence_list.h"
+#include "app/loan/loan_claim_calculation.h"
+#include "base/beijing.h"
+#include "host/json_object_builder.h"
+#include "host/json_ref.h"
+#include "litigation/case/settlement_request_replies.h"
+#include "store/litigation/court_sync_state.h"
+
+void customer_loan_with_suit_fini(struct customer_loan_with_suit *s)
+{
+    suit_served_on_defendant_fini(&s->served);
+    loan_facts_fini(&s->facts);
+    loan_history_free(&s->history);
+    payment_instructions_fini(&s->payment_due);
+    json_decref(s->debt);
+    *s = (struct customer_loan_with_suit){0};
+}
+
+const char *customer_loan_role_name(enum loan_participant_role r)
+{
+    static const char *const names[] = {"", "borrower", "owner", "guarantor", "pledger"};
+    return names[r];
+}
+
+static bool are_nonempty_and_equal(struct bytes a, struct bytes b)
+{
+    return a.n > 0 && bytes_eq(a, b);
+}
+
+/* Loads what the phone shows of a customer's loan and suit. If the loan's history cannot be
+ * calculated, the suit and its deadlines are still loaded. */
+enum gz_err customer_loan_with_suit_load(const struct customer_app_request *s, struct time now,
+                                         struct loan_facts                *facts,
+                                         const struct person_role_in_loan *customer,
+                                         struct customer_loan_with_suit   *out)
+{
+    const struct litigation_context l = {
+        .bank = s->bank, .db = s->db, .settings = s->suit_settings};
+    struct person_viewing_suit who = suit_viewer_from_loan_party(facts, customer);
+    *out = (struct customer_loan_with_suit){.facts = *facts, .customer = *customer};
+    *facts = (struct loan_facts){0};
+    who.today = date_in_beijing(now);
+    enum gz_err e = loan_history_build_from_records(&l, &out->facts, who.today, &out->history);
+    if (e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
+    who.history = out->history;
+    e = find_suit_served_on_defendant(s->bank, s->db, out->facts.matter_id, &who, &out->served);
+    out->is_status_unreadable = e == GZ_CORRUPT;
+    if (e != GZ_MISSING && e != GZ_CORRUPT) TRY(e);
+    const struct loan_seen_by_party loan = {s->suit_settings, &out->facts, &out->customer,
+                                            out->is_status_unreadable ? NULL : out->history,
+                                            &out->served};
+    TRY(payment_instructions_calculate(&loan, &out->payment_due));
+    if (out->served.suit == NULL) return GZ_OK;
+    TRY(court_data_freshness_get(s->db, now, &out->freshness));
+    TRY(court_data_mark_stale_for_loan(s->db, out->facts.matter_id, &out->freshness));
+    return defendant_debt_calculate_json(&l, &loan, &out->debt);
+}
+
+bool served_suit_is_pending(const struct suit_served_on_defendant *s)
+{
+    return s->on_file.status.progress.state == COURT_ACCEPTED;
+}
+
+/* Lists the defendants. A sole trader without a trade name is sued under the operator's name. */
+static json_t *defendants_json(const struct customer_loan_with_suit *p)
+{
+    const struct person_viewing_suit who = suit_viewer_from_loan_party(&p->facts, &p->customer);
+    json_t                          *list = json_array();
+    JSON_EACH(d, json_object_get(p->served.suit, "defendants")) {
+        json_t *name = json_object_get(d, "name");
+        if (name == NULL) name = json_object_get(json_object_get(d, "operator"), "name");
+        json_array_append_new(list, json_pack("{s:O, s:O, s:O, s:b}", "name", name, "role",
+                                              json_object_get(d, "role"), "kind",
+                                              json_object_get(d, "kind"), "is_me",
+                                              suit_viewer_is_defendant(&who, d)));
+    }
+    return list;
+}
+
+/* Returns the customer's guarantee as the complaint states it. A guarantor who was added to the
+ * suit later gets JSON null, because the complaint does not state that guarantee. */
+json_t *customer_app_guarantee_json(const struct customer_loan_with_suit *p)
+{
+    const struct person_viewing_suit who = suit_viewer_from_loan_party(&p->facts, &p->customer);
+    JSON_EACH(d, json_object_get(p->served.suit, "defendants")) {
+        const json_t *g = json_object_get(d, "guarantee");
+        if (!bytes_eq(json_member_bytes(d, "role"), BYTES_LIT("guarantor")) ||
+            !suit_viewer_is_defendant(&who, d) || json_object_get(d, "is_joined") != NULL)
+            continue;
+        return json_pack("{s:o, s:O?, s:o}", "mode",
+                         json_of_bytes_or_null(json_member_bytes(g, "mode")), "months",
+                         json_object_get(g, "months"), "limit",
+                         json_of_bytes_or_null(json_member_bytes(g, "max")));
+    }
+    return json_null();
+}
+
+/* Returns the court's contact details from its filing rules, which the bank fetches regularly. */
+static enum gz_err court_details_json(const struct customer_app_request    *s,
+                                      const struct customer_loan_with_suit *p, json_t **out)
+{
+    DEFER(court_sync_state_fini) struct court_sync_state feed = {0};
+    const struct bytes code = bytes_str(p->served.on_file.status.court);
+    TRY(court_sync_state_get(s->db, &feed));
+    DEFER(json_unref)
+    json_t *policy = json_parse(buf_bytes(&feed.court_rules));
+    JSON_EACH(row, json_object_get(policy, "courts")) {
+        if (!are_nonempty_and_equal(json_member_bytes(row, "code"), code)) continue;
+        *out = json_pack("{s:o, s:o, s:o, s:s*}", "name",
+                         json_of_bytes_or_null(json_member_bytes(row, "name")), "address",
+                         json_of_bytes_or_null(json_member_bytes(row, "address")), "phone",
+                         json_of_bytes_or_null(json_member_bytes(row, "phone")), "party_page",
+                         json_string_value(json_object_get(policy, "party_page")));
+        return *out == NULL ? GZ_MEMORY : GZ_OK;
+    }
+    *out = json_pack("{s:o, s:n, s:n}", "name",
+                     json_of_bytes_or_null(json_member_bytes(p->served.suit, "court")), "address",
+                     "phone");
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+json_t *customer_app_court_sync_status_json(const struct court_data_freshness *freshness)
+{
+    const struct time read = {.s = freshness->last_sync_ms / 1000};
+    char              text[TIME_TEXT_SIZE];
+    return json_pack("{s:b, s:s?}", "is_current", freshness->is_current, "read_at",
+                     freshness->last_sync_ms == 0 ? NULL
+                                                  : time_encode(read, BEIJING_MINUTES, text));
+}
+
+/* Converts an exclusive end date, as a claim stores it, to the inclusive last day that people
+ * expect. */
+static json_t *inclusive_end_date_json(struct bytes end)
+{
+    struct date d;
+    return date_decode(end, &d) != GZ_OK ? json_null()
+                                         : json_of_date(date_of_days(date_to_days(d) - 1));
+}
+
+/* Adds the principal drawn and repaid over all loan notes in the suit. */
+static enum gz_err add_principal_totals(const json_t *suit, json_t *claim)
+{
+    struct money drawn = {0}, repaid = {0};
+    JSON_EACH(note, json_object_get(suit, "notes")) {
+        TRY(money_add(drawn, json_member_money(note, "amount"), &drawn));
+        TRY(money_add(repaid, json_member_money(json_object_get(note, "paid"), "principal"),
+                      &repaid));
+    }
+    json_object_set_new(claim, "drawn", json_of_money(drawn));
+    json_object_set_new(claim, "repaid", json_of_money(repaid));
+    return GZ_OK;
+}
+
+static void append_payments_json(const json_t *source, json_t *list)
+{
+    JSON_EACH(payment, json_object_get(source, "payments"))
+        json_array_append_new(list, json_pack("{s:O, s:O}", "on", json_object_get(payment, "date"),
+                                              "amount", json_object_get(payment, "amount")));
+}
+
+/* Lists the payments made after the first missed due date. The claim already deducts them. */
+static json_t *claim_payments_json(const json_t *suit)
+{
+    const json_t *claim = json_object_get(suit, "claim");
+    json_t       *list = json_array();
+    append_payments_json(claim, list);
+    JSON_EACH(note, json_object_get(claim, "notes")) append_payments_json(note, list);
+    return list;
+}
+
+/* Returns the first day that bears penalty interest, or null. */
+static json_t *penalty_start_date_json(const json_t *suit)
+{
+    const json_t *first = NULL;
+    JSON_EACH(step, json_object_get(json_object_get(suit, "result"), "steps")) {
+        const char *from = json_string_value(json_object_get(step, "from"));
+        if (!bytes_eq(json_member_bytes(step, "kind"), BYTES_LIT("penalty")) || from == NULL)
+            continue;
+        if (first == NULL || strcmp(from, json_string_value(first)) < 0)
+            first = json_object_get(step, "from");
+    }
+    return first == NULL ? json_null() : json_copy((json_t *)(uintptr_t)first);
+}
+
+/* Returns the date from which penalty interest has accrued at its current daily amount, which is
+ * the amount that continues after the claim's cutoff date. Returns JSON null if the amount changes
+ * at the cutoff, as when an instalment falls due on that day. */
+static json_t *daily_penalty_start_json(const json_t *suit)
+{
+    const char   *cutoff = json_member_str(json_object_get(suit, "claim"), "cutoff"), *since = "";
+    const json_t *result = json_object_get(suit, "result"), *note;
+    const json_t *notes = json_object_get(result, "notes");
+    size_t        i;
+    int64_t       overdue = 0, bearing = 0;
+    json_array_foreach(notes, i, note) overdue += money_fen(json_member_money(note, "overdue"));
+    JSON_EACH(step, json_object_get(result, "steps")) {
+        if (!json_member_is(step, "kind", "penalty")) continue;
+        const json_t *parts = json_object_get(step, "parts");
+        const json_t *last = json_array_get(parts, json_array_size(parts) - 1);
+        const bool    is_running = json_member_is(last, "to", cutoff);
+        const char   *change = json_member_str(last, is_running ? "from" : "to");
+        if (strcmp(change, since) > 0) since = change;
+        note = json_array_get(notes, (size_t)json_member_int(step, "note") - 1);
+        if (is_running && json_member_is(last, "rate", json_member_str(note, "penalty_rate")))
+            bearing += money_fen(json_member_money(last, "base"));
+    }
+    return bearing > 0 && bearing == overdue ? json_string(since) : json_null();
+}
+
+static enum gz_err claim_amounts_json(const json_t *suit, json_t **out)
+{
+    static const char *const parts[] = {"principal", "interest", "penalty",
+                                        "compound",  "costs",    "total"};
+    const json_t            *result = json_object_get(suit, "result");
+    json_t                  *claim = json_object();
+    struct money             daily;
+    *out = claim;
+    if (claim == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < COUNT_OF(parts); i++)
+        json_object_set(claim, parts[i], json_object_get(result, parts[i]));
+    TRY(claim_calculate_daily_penalty(suit, &daily));
+    TRY(add_principal_totals(suit, claim));
+    json_object_set_new(claim, "daily", json_of_money(daily));
+    json_object_set_new(claim, "daily_from", daily_penalty_start_json(suit));
+    json_object_set_new(claim, "daily_all",
+                        claim_calculate_daily_interest(suit, &daily) == GZ_OK ? json_of_money(daily)
+                                                                              : json_null());
+    json_object_set_new(
+        claim, "until",
+        inclusive_end_date_json(json_member_bytes(json_object_get(suit, "claim"), "cutoff")));
+    json_object_set_new(claim, "penalty_from", penalty_start_date_json(suit));
+    json_object_set_new(claim, "payments", claim_payments_json(suit));
+    return GZ_OK;
+}
+
+enum gz_err customer_app_claim_calculation_json(const struct customer_loan_with_suit *p,
+                                                json_t                              **answer)
+{
+    const json_t *result = json_object_get(p->served.suit, "result");
+    json_t       *list = json_array();
+    JSON_EACH(step, json_object_get(result, "steps")) {
+        const struct bytes from = json_member_bytes(step, "from"),
+                           on = json_member_bytes(step, "date");
+        json_array_append_new(
+            list,
+            json_pack("{s:O, s:o, s:o, s:I, s:O, s:o}", "kind", json_object_get(step, "kind"),
+                      "from", json_of_bytes_or_null(from.n > 0 ? from : on), "until",
+                      inclusive_end_date_json(json_member_bytes(step, "to")), "days",
+                      json_member_int(step, "days"), "amount", json_object_get(step, "amount"),
+                      "formula", json_of_bytes_or_null(json_member_bytes(step, "formula"))));
+    }
+    return json_assign_or_fail_if_null(answer, json_pack("{s:o}", "steps", list));
+}
+
+static json_t *evidence_list_json(const struct customer_app_request    *s,
+                                  const struct customer_loan_with_suit *p)
+{
+    const json_t *title = json_object_get(json_object_get(p->served.suit, "contract"), "title");
+    json_t       *list = json_array();
+    const json_t *item;
+    size_t        i;
+    DEFER(json_unref) json_t *items = suit_evidence_list_items(p->served.suit);
+    json_array_foreach(items, i, item) {
+        const bool is_contract = bytes_eq(json_member_bytes(item, "kind"), BYTES_LIT("contract"));
+        json_array_append_new(
+            list,
+            JSON_OBJECT_OF(
+                PUT("number", (json_int_t)i + 1), PUT("kind", json_member_as_const(item, "kind")),
+                PUT("title", is_contract ? json_copy((json_t *)(uintptr_t)title) : json_null()),
+                PUT("about", json_of_bytes_or_null(json_member_bytes(item, "about"))),
+                PUT("on", json_member_as_const(item, "on")),
+                PUT("pages", json_member_as_const(item, "pages")),
+                PUT("is_private", evidence_is_others_id_document(p, item)),
+                PUT_IF_ANY("is_copy", json_member_as_const(item, "is_copy")),
+                PUT_IF_ANY("annex", json_member_as_const(item, "annex")),
+                PUT_IF_ANY("fixing", customer_app_recording_delay_json(s, p, item))));
+    }
+    return list;
+}
+
+static bool settlement_awaits_defendant_reply(const struct suit_served_on_defendant *v)
+{
+    for (int place = 1; place <= PARTY_PLACE_MAX && served_suit_is_pending(v); place++)
+        if ((v->participant_bits >> place & 1) != 0 &&
+            settlement_awaits_party_reply(&v->on_file.status.progress, place))
+            return true;
+    return false;
+}
+
+enum gz_err customer_app_suit_json(const struct customer_app_request    *s,
+                                   const struct customer_loan_with_suit *p, json_t **answer)
+{
+    const bool may_settle = customer_may_negotiate_settlement(&p->facts, &p->customer);
+    const bool has_plan = p->history != NULL && agreed_plan_is_in_force(&p->history->plan);
+    const struct suit_served_on_defendant *v = &p->served;
+    const json_t                          *plaintiff = json_object_get(v->suit, "plaintiff");
+    const json_t                          *service = json_object_get(plaintiff, "service");
+    DEFER(json_unref) json_t              *claim = NULL;
+    DEFER(json_unref) json_t              *court = NULL;
+    TRY(claim_amounts_json(v->suit, &claim));
+    TRY(court_details_json(s, p, &court));
+    *answer = JSON_OBJECT_OF(
+        PUT("reference", v->reference), PUT("plaintiff", json_member_as_const(plaintiff, "name")),
+        PUT("plaintiff_phone", json_of_bytes_or_null(json_member_bytes(service, "phone"))),
+        PUT("role", customer_loan_role_name(p->customer.role)),
+        PUT("defendants", defendants_json(p)), PUT("court", json_incref(court)),
+        PUT("case_number", json_of_bytes_or_null(bytes_str(v->on_file.status.case_number))),
+        PUT("served_on", v->party_status.served_on),
+        PUT("answer_by", v->party_status.answer_by.date),
+        PUT("has_one_day", v->party_status.is_service_date_certain),
+        PUT("is_open", served_suit_is_pending(v)),
+        PUT("news", json_member_as_const(v->case_updates, "steps")),
+        PUT("claim", json_incref(claim)), PUT("evidence", evidence_list_json(s, p)),
+        PUT("standing", customer_app_suit_status_json(p)),
+        PUT("court_news", customer_app_court_sync_status_json(&p->freshness)),
+        PUT("guarantee", customer_app_guarantee_json(p)),
+        PUT("has_decision_paper", served_decision_has_document(v)),
+        PUT_IF(may_settle, "settlement", p->facts.matter), PUT_IF(may_settle, "has_plan", has_plan),
+        PUT_IF(settlement_awaits_defendant_reply(v), "awaits_reply", json_true()));
+    return *answer == NULL ? GZ_CORRUPT : customer_app_add_amount_due(p, *answer);
+}

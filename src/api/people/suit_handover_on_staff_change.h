@@ -1,0 +1,50 @@
+/* The open suits of a person on the accounts page, and their hand-over when the person leaves,
+ * changes role or branch, or is suspended. Administrators see only the number of suits. */
+#pragma once
+#include "app/form/input_form.h"
+#include "app/litigation/lists/reassign_suits.h"
+#include "store/people/staff_account_lifecycle.h"
+
+/* The open suits of all staff, and who could take them over. A zeroed struct means that nobody has
+ * a suit, which is always so on a court's server. */
+struct staff_suit_assignments {
+    struct officer_caseloads      load;
+    struct new_officer_candidates successors;
+};
+void staff_suit_assignments_fini(
+    struct staff_suit_assignments *c); /* Frees the contents; for use with DEFER. */
+
+enum suit_handover_cause {
+    HANDOVER_STAFF_LEAVES, /* The person leaves, so all their open suits are handed over. */
+    /* The person changes role or branch, and hands over the suits that they can then no longer work
+     * on. */
+    HANDOVER_STAFF_TRANSFERS,
+    /* The person stays, and hands over only the suits that they are no longer allowed to work
+     * on. */
+    HANDOVER_ACCESS_LOST,
+};
+/* Appends the suits that need a successor, as struct assigned_suit. */
+enum gz_err suit_handover_list_suits(const struct staff_suit_assignments *c,
+                                     const struct staff_member *s, enum suit_handover_cause cause,
+                                     struct buf *out);
+/* If the person has suits that need a successor, appends a sentence about them to *message. If
+ * somebody can take them over, also adds the field for the successor to the form. */
+enum gz_err suit_handover_add_successor_field(const struct staff_suit_assignments *c,
+                                              const struct staff_member           *s,
+                                              enum suit_handover_cause cause, struct form *form,
+                                              struct buf *message);
+
+struct suit_handover_request {
+    const struct staff_suit_assignments *suit_assignments;
+    /* The officer's account, as it was before they left or changed role or branch. */
+    const struct staff_member           *person;
+    enum suit_handover_cause             cause;
+    const json_t                        *body;
+    /* The details of the hand-over of suits. Its recipient and reason are filled in later. */
+    struct suit_reassignment             reassignment;
+};
+/* Hands the person's suits to the successor that the request's body names, and appends the result
+ * to *message. If the person leaves or changes role or branch, the successor is optional, because
+ * an account must be closed at once. Call inside a transaction. */
+enum gz_err suit_handover_to_successor(const struct suit_handover_request *x, struct buf *message,
+                                       struct buf *why);

@@ -1,0 +1,13 @@
+/* Creates the robot task that files a motion on a court's website. The two functions implement
+ * struct motion_robot_callbacks. `task_context` is a struct robot_task_context, whose own db is not
+ * used. */
+#pragma once
+#include "app/litigation/filing/file_suit.h"
+
+/* Checks that robots can file this kind of motion on the website `website`. GZ_MISSING: the bank
+ * has no robot scripts for it there. GZ_DENIED: the court has given no written permission for
+ * robots, and *why says what to do. */
+enum gz_err motion_robot_check_can_file(void *task_context, struct db *db, const char *website,
+                                        const char *motion_kind, struct buf *why);
+enum gz_err motion_robot_task_create(void *task_context, struct db *db,
+                                     const struct website_filing_order *order, int64_t *task_id);

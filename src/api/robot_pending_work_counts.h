@@ -1,0 +1,30 @@
+/* Counts the RPA robots' work that waits for a person, such as unanswered questions. The counts
+ * cover the loans that the user may see, and appear on the Today page and in the menu. */
+#pragma once
+#include "api/response_cache.h"
+#include "api/page_site.h"
+#include "app/loan/loan_access_scope.h"
+
+/* Checks which loans a user may see, and caches the answer for the loan checked last. A loan that
+ * is unreadable or destroyed is visible only to staff with access to the whole branch. */
+struct loan_access_checker {
+    const struct bank               *bank;
+    struct db                       *db;
+    const struct permission_request *permit;
+    /* The ID of the loan that was checked last, whose result is cached. */
+    int64_t                          last_matter_id;
+    bool                             may_see_last;
+};
+bool loan_access_checker_may_see(struct loan_access_checker *v, int64_t matter_id);
+
+struct robot_pending_work_counts {
+    /* The numbers of unanswered robot questions, stopped robot tasks and unconfirmed OCR scans. */
+    size_t  questions, stopped_tasks, scans;
+    /* When the oldest unanswered question, stopped task and unconfirmed scan began to wait. */
+    int64_t oldest_question_ms, oldest_stopped_ms, oldest_scan_ms;
+};
+/* Returns the counts of pending robot work from the cache. They are recounted only if the robots'
+ * work or a loan's sub-branch has changed. */
+enum gz_err robot_pending_work_counts_get(struct response_cache            *cache,
+                                          struct loan_access_checker       *v,
+                                          struct robot_pending_work_counts *out);

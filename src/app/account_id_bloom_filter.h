@@ -1,0 +1,24 @@
+/* A Bloom filter of user account IDs. It records which users an HTTP response concerns personally.
+ * It may give false positives, but never false negatives. {0} is the empty set. */
+#pragma once
+#include <stdbool.h>
+#include <stdint.h>
+
+enum { ACCOUNT_ID_FILTER_BITS = 8192 };
+
+struct account_id_filter {
+    uint8_t bits[ACCOUNT_ID_FILTER_BITS / 8];
+};
+
+static inline void account_id_filter_add(struct account_id_filter *set, int64_t account)
+{
+    const uint64_t at = (uint64_t)account % ACCOUNT_ID_FILTER_BITS;
+    set->bits[at / 8] |= (uint8_t)(1U << at % 8);
+}
+
+static inline bool account_id_filter_may_contain(const struct account_id_filter *set,
+                                                 int64_t                         account)
+{
+    const uint64_t at = (uint64_t)account % ACCOUNT_ID_FILTER_BITS;
+    return (set->bits[at / 8] >> at % 8 & 1) != 0;
+}

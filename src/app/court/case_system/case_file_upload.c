@@ -1,0 +1,442 @@
+#include "app/court/case_system/case_file_upload.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <strings.h>
+
+#include "base/refusal.h"
+#include "base/text.h"
+#include "base/wiped_buf.h"
+#include "core/base64.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+#include "host/json_text.h"
+#include "host/json_type_conversions.h"
+#include "store/court/case_lost_in_restore.h"
+#include "store/db/db_server.h"
+#include "vault/blob_stream.h"
+
+/* An upload's timeout is UPLOAD_MS plus the time that its size needs at the slowest rate. It is
+ * generous, because an upload that times out may be repeated while the case system is still storing
+ * the first copy. */
+enum { UPLOAD_MS = 120 * 1000, SLOWEST_BYTES_PER_MS = 50 };
+
+/* --- which files the case system accepts ------------------------------------------------------ */
+
+static bool case_system_accepts_file_format(const struct case_system_config *s,
+                                            const struct case_file_item_row *item)
+{
+    const char *type = item->file.media_type;
+    if (strcmp(item->slot, FILE_SLOT_CERTIFICATES) == 0) type = "application/zip";
+    if (type[0] == 0) type = "application/octet-stream";
+    JSON_EACH(format, json_object_get(s->mapping, "formats"))
+        if (bytes_eq(json_string_bytes(format), bytes_str(type))) return true;
+    return false;
+}
+
+const char *case_file_unsendable_reason(const struct case_system_config *s,
+                                        const struct case_file_item_row *item)
+{
+    if (json_object_get(s->mapping, "file_path") == NULL) return "办案系统没有接收文件的接口";
+    if (item->is_restricted && json_object_get(s->mapping, "restricted") == NULL)
+        return "该材料不得送达被告，办案系统的接口没有相应标记";
+    if (case_system_translate_name(s, "slots", item->slot)[0] == 0)
+        return "办案系统的接口不接收该种材料";
+    if (!case_system_accepts_file_format(s, item)) return "办案系统的接口不接收该格式";
+    if (item->file.size > (uint64_t)json_member_int(s->mapping, "file_bytes"))
+        return "文件超过办案系统的大小限制";
+    return NULL;
+}
+
+/* --- streaming the body of a file's upload request -------------------------------------------- */
+
+/* Streams the JSON body of a file's upload: first the other fields, then the file in Base64,
+ * segment by segment. */
+struct upload_body_stream {
+    struct bytes        json_prefix; /* the JSON up to the quote that opens the file's content */
+    struct blob_reader *reader;
+    uint64_t            unread_bytes;
+    struct buf          plain, base64_text;
+};
+static const struct bytes body_end = BYTES_LIT("\"}");
+
+static void upload_body_stream_fini(struct upload_body_stream *b)
+{
+    blob_reader_close(&b->reader);
+    wiped_buf_fini(&b->plain);
+    wiped_buf_fini(&b->base64_text);
+}
+
+/* Encodes the file's next segment as Base64. Base64 takes three bytes at a time, so up to two bytes
+ * wait for the following segment. */
+static enum gz_err base64_encode_next_segment(struct upload_body_stream *b)
+{
+    struct bytes      segment;
+    const enum gz_err e = blob_reader_next(b->reader, &segment);
+    if (e == GZ_MISSING || (e == GZ_OK && segment.n > b->unread_bytes)) return GZ_CORRUPT;
+    TRY(e);
+    TRY(buf_add(&b->plain, segment));
+    b->unread_bytes -= segment.n;
+    const size_t kept = b->unread_bytes == 0 ? 0 : b->plain.n % 3, taken = b->plain.n - kept;
+    TRY(base64_add(BASE64_STD_PADDED, (struct bytes){b->plain.p, taken}, &b->base64_text));
+    memmove(b->plain.p, b->plain.p + taken, kept);
+    b->plain.n = kept;
+    return b->unread_bytes == 0 ? buf_add(&b->base64_text, body_end) : GZ_OK;
+}
+
+static enum gz_err read_upload_body_chunk(void *ctx, struct bytes *piece)
+{
+    struct upload_body_stream *b = ctx;
+    b->base64_text.n = 0;
+    TRY(buf_add(&b->base64_text, b->json_prefix));
+    b->json_prefix.n = 0;
+    do TRY(base64_encode_next_segment(b));
+    while (b->base64_text.n == 0);
+    *piece = buf_bytes(&b->base64_text);
+    return GZ_OK;
+}
+
+static enum gz_err write_upload_json_prefix(const struct case_system_config *s,
+                                            const char                      *receipt_id,
+                                            const struct case_file_item *item, struct buf *out)
+{
+    const struct case_file_item_row *r = &item->row;
+    DEFER(json_unref)
+    json_t *request =
+        json_pack("{s:s, s:i, s:s, s:s, s:I, s:o}", case_system_translate_name(s, "fields", "ref"),
+                  receipt_id, case_system_translate_name(s, "fields", "file_number"), r->number,
+                  case_system_translate_name(s, "fields", "file_slot"),
+                  case_system_translate_name(s, "slots", r->slot),
+                  case_system_translate_name(s, "fields", "file_name"), item->name,
+                  case_system_translate_name(s, "fields", "file_size"), (json_int_t)r->file.size,
+                  case_system_translate_name(s, "fields", "file_sm3"), json_of_hash(r->file.sm3));
+    if (r->is_restricted &&
+        json_object_update(request, json_object_get(s->mapping, "restricted")) != 0)
+        return GZ_MEMORY;
+    TRY(json_put(request, case_system_translate_name(s, "fields", "file_content"),
+                 json_string("")));
+    TRY(json_add_text(request, out));
+    out->n -= body_end.n;
+    return GZ_OK;
+}
+
+/* --- one attempt to upload a file ------------------------------------------------------------- */
+
+struct file_upload_attempt {
+    struct file_exchange_job *job;
+    struct case_file_item     item;
+    struct filing_row         suit;
+    enum case_file_item_state state; /* the file's new state after the attempt; 0 if undecided */
+    struct buf                note;
+};
+static void file_upload_attempt_fini(struct file_upload_attempt *a)
+{
+    filing_row_fini(&a->suit);
+    wiped_buf_fini(&a->note);
+}
+
+static enum gz_err post_file_to_case_system(struct file_upload_attempt *a)
+{
+    const struct file_exchange_job                          *c = a->job;
+    const struct upload                                     *file = &a->item.row.file;
+    DEFER(court_filer_fini) struct court_filer               filer = {0};
+    DEFER(wiped_buf_fini) struct buf                         head = {0};
+    DEFER(upload_body_stream_fini) struct upload_body_stream to_sign = {0}, to_send = {0};
+    struct upload_body_stream *const                         bodies[] = {&to_sign, &to_send};
+    struct http_body_source                                  sources[COUNT_OF(bodies)];
+    struct case_system_call_options                          call = c->call;
+    TRY(write_upload_json_prefix(c->system, a->suit.receipt_id, &a->item, &head));
+    TRY(court_filer_load_by_id(c->court, c->db, file->filer_id, &filer));
+    const uint64_t size = head.n + base64_encoded_size(BASE64_STD_PADDED, file->size) + body_end.n;
+    for (size_t i = 0; i < COUNT_OF(bodies); i++) {
+        *bodies[i] = (struct upload_body_stream){.json_prefix = buf_bytes(&head),
+                                                 .unread_bytes = file->size};
+        TRY(blob_reader_open(c->court->records->identity, &filer.encryption_key,
+                             file->vault_file_name, &bodies[i]->reader));
+        sources[i] = (struct http_body_source){size, read_upload_body_chunk, bodies[i]};
+    }
+    call.timeout_ms = (unsigned)(UPLOAD_MS + size / SLOWEST_BYTES_PER_MS);
+    call.refusal_text = &a->note;
+    TRY(db_check_lease(c->db));
+    return case_system_http_post_stream(c->system, call, "file_path", sources);
+}
+
+/* A file that the case system reports as already stored. */
+struct remote_file {
+    uint64_t    number; /* the file's number within its case; 0 if not reported */
+    const char *sm3;    /* the file's SM3 hash in hex; "" if not reported */
+    const char
+        *document_type; /* the case system's code for the type of document; "" if not reported */
+};
+
+static struct remote_file remote_file_decode(const struct case_system_config *s, const json_t *row)
+{
+    const json_t *number = case_system_object_field(s, row, "file_number");
+    return (struct remote_file){
+        json_is_string(number) ? strtoull(json_string_value(number), NULL, 10)
+                               : (uint64_t)json_integer_value(number),
+        json_member_str(row, case_system_translate_name(s, "fields", "file_sm3")),
+        json_member_str(row, case_system_translate_name(s, "fields", "file_slot"))};
+}
+
+static bool has_same_content_hash(struct remote_file remote, const struct case_file_item_row *item)
+{
+    char local_hex[2 * HASH_SIZE + 1];
+    text_to_hex(BYTES_OF(item->file.sm3.b), local_hex);
+    return strcasecmp(remote.sm3, local_hex) == 0;
+}
+
+/* Decides from one row of the case system's answer whether it already has the file to be sent. A
+ * row with the file's number but no SM3 hash counts as a match. A row with neither number nor hash
+ * is an error, because the file can then be neither sent nor skipped safely. */
+static enum gz_err check_remote_file_for_match(struct file_upload_attempt *a, const json_t *row)
+{
+    const struct remote_file held = remote_file_decode(a->job->system, row);
+    if (held.number == 0 && held.sm3[0] == 0)
+        return refuse(&a->note, GZ_DENIED, "办案系统对查询的答复无法识别，请联系运维人员");
+    if (held.number != 0 && held.number != (uint64_t)a->item.row.number) return GZ_OK;
+    a->state =
+        held.sm3[0] == 0 || has_same_content_hash(held, &a->item.row) ? FILE_SENT : FILE_MANUAL;
+    return a->state == FILE_SENT ? GZ_OK
+                                 : buf_add_str(&a->note, "办案系统中该序号下已有另一份文件");
+}
+
+static enum gz_err look_up_remote_file_by_number(struct file_upload_attempt *a)
+{
+    const struct case_system_config *s = a->job->system;
+    DEFER(json_unref) json_t        *data = NULL;
+    struct case_system_call_options  call = a->job->call;
+    char                             target[2 * CASE_TARGET_MAX];
+    (void)snprintf(target, sizeof target, "%s?%s=%s&%s=%d",
+                   json_member_str(s->mapping, "file_path"),
+                   case_system_translate_name(s, "fields", "ref"), a->suit.receipt_id,
+                   case_system_translate_name(s, "fields", "file_number"), a->item.row.number);
+    call.refusal_text = &a->note;
+    TRY(case_system_http_get(s, call, target, &data));
+    if (data == NULL || json_is_null(data) || (json_is_object(data) && json_object_size(data) == 0))
+        return GZ_OK;
+    if (!json_is_array(data)) return check_remote_file_for_match(a, data);
+    JSON_EACH(row, data)
+        if (a->state == 0) TRY(check_remote_file_for_match(a, row));
+    return GZ_OK;
+}
+
+/* The files that the case system has for a suit, together with the platform's own list of the
+ * suit's files. */
+struct remote_and_local_file_lists {
+    const struct case_system_config *system;
+    json_t                          *remote_rows;
+    struct case_file_items           local_files;
+};
+static void remote_and_local_file_lists_fini(struct remote_and_local_file_lists *h)
+{
+    json_decref(h->remote_rows);
+    case_file_items_fini(&h->local_files);
+}
+
+/* Returns whether a file in the case system (`remote`) has the same number in the platform's list
+ * of the suit's files. */
+static bool remote_file_matches_local_number(const struct remote_and_local_file_lists *h,
+                                             struct remote_file                        remote)
+{
+    return remote.number > 0 && remote.number <= h->local_files.n &&
+           has_same_content_hash(remote, &h->local_files.all[remote.number - 1].row);
+}
+
+static struct remote_file remote_file_by_number(const struct remote_and_local_file_lists *h,
+                                                uint64_t                                  number)
+{
+    JSON_EACH(row, h->remote_rows) {
+        const struct remote_file held = remote_file_decode(h->system, row);
+        if (held.number == number) return held;
+    }
+    return remote_file_decode(h->system, NULL);
+}
+
+/* Returns the file number under which the case system already has this file's content, if it
+ * differs from the platform's number; otherwise 0. If several of a suit's files have the same
+ * content, each is matched to a separate copy. */
+static uint64_t find_renumbered_remote_copy(const struct remote_and_local_file_lists *h,
+                                            const struct case_file_item_row          *item)
+{
+    size_t claimed = 0;
+    if (remote_file_matches_local_number(h, remote_file_by_number(h, (uint64_t)item->number)))
+        return 0;
+    POOL_EACH(other, h->local_files)
+        claimed += other->row.number < item->number && other->row.state == FILE_SENT &&
+                   hash_eq(other->row.file.sm3, item->file.sm3) &&
+                   !remote_file_matches_local_number(
+                       h, remote_file_by_number(h, (uint64_t)other->row.number));
+    JSON_EACH(row, h->remote_rows) {
+        const struct remote_file held = remote_file_decode(h->system, row);
+        if (remote_file_matches_local_number(h, held) || !has_same_content_hash(held, item))
+            continue;
+        if (claimed == 0) return held.number;
+        claimed--;
+    }
+    return 0;
+}
+
+/* Returns the file number under which the case system has an earlier copy of this filing receipt,
+ * or 0. A regenerated receipt has a different hash, so the copy is recognised by its number, which
+ * directly follows that of the filing's last document. */
+static uint64_t find_remote_copy_of_receipt(const struct remote_and_local_file_lists *h,
+                                            const struct case_file_item_row          *item)
+{
+    if (strcmp(item->slot, FILE_SLOT_RECEIPT) != 0 || item->number < 2) return 0;
+    const uint64_t paper =
+        find_renumbered_remote_copy(h, &h->local_files.all[item->number - 2].row);
+    const struct remote_file next = remote_file_by_number(h, paper + 1);
+    return paper != 0 && strcmp(next.document_type,
+                                case_system_translate_name(h->system, "slots", item->slot)) == 0
+               ? next.number
+               : 0;
+}
+
+/* Checks whether the case system already has the file under another number, which happens when the
+ * suit's file list was rebuilt after a database restore. If the case system refuses to list the
+ * suit's files, only the earlier lookup by number counts. */
+static enum gz_err look_up_file_under_other_number(struct file_upload_attempt *a)
+{
+    struct file_exchange_job *c = a->job;
+    DEFER(remote_and_local_file_lists_fini)
+    struct remote_and_local_file_lists         h = {.system = c->system};
+    DEFER(court_filer_fini) struct court_filer filer = {0};
+    char                                       target[CASE_TARGET_MAX];
+    bool                                       is_aligned = true;
+    (void)snprintf(target, sizeof target, "%s?%s=%s",
+                   json_member_str(c->system->mapping, "file_path"),
+                   case_system_translate_name(c->system, "fields", "ref"), a->suit.receipt_id);
+    const enum gz_err e = case_system_http_get(c->system, c->call, target, &h.remote_rows);
+    if (e != GZ_DENIED) TRY(e);
+    TRY(court_filer_load_by_id(c->court, c->db, a->item.row.file.filer_id, &filer));
+    TRY(case_file_items_read(c->db, &filer, a->suit.id, &h.local_files));
+    JSON_EACH(row, h.remote_rows)
+        is_aligned &= remote_file_matches_local_number(&h, remote_file_decode(c->system, row));
+    if (is_aligned) c->same_numbering_suit_id = a->suit.id;
+    uint64_t number = find_renumbered_remote_copy(&h, &a->item.row);
+    if (number == 0) number = find_remote_copy_of_receipt(&h, &a->item.row);
+    if (number == 0) return GZ_OK;
+    a->state = FILE_SENT;
+    a->note.n = 0;
+    return buf_addf(&a->note, "办案系统已有该材料，其序号为 %llu", (unsigned long long)number);
+}
+
+/* Sets *out to whether the file is still the next one to send. While the case system was being
+ * queried, a clerk may have imported the file by hand, struck it out or restricted access to it. */
+static enum gz_err check_file_still_next_to_send(const struct file_upload_attempt *a, bool *out)
+{
+    const struct case_file_item_row *r = &a->item.row;
+    struct case_file_item            now;
+    const enum gz_err e = case_file_item_next_to_send(a->job->court, a->job->db, clock_now(), &now);
+    *out = e == GZ_OK && now.row.filed_id == r->filed_id && now.row.number == r->number &&
+           now.row.is_restricted == r->is_restricted;
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+/* Sends one file, unless the case system already has it or cannot accept it, and sets a->state to
+ * the file's new state. That stays 0 if staff changed the file meanwhile, so that it is examined
+ * again. */
+static enum gz_err try_uploading_file(struct file_upload_attempt *a)
+{
+    struct file_exchange_job        *c = a->job;
+    const struct case_file_item_row *r = &a->item.row;
+    const char                      *obstacle = case_file_unsendable_reason(c->system, r);
+    bool                             is_due = false;
+    if (obstacle != NULL) {
+        a->state = FILE_MANUAL;
+        return buf_add_str(&a->note, obstacle);
+    }
+    TRY(look_up_remote_file_by_number(a));
+    if (a->state != FILE_SENT && c->same_numbering_suit_id != r->filed_id)
+        TRY(look_up_file_under_other_number(a));
+    if (a->state == 0) TRY(check_file_still_next_to_send(a, &is_due));
+    if (!is_due) return GZ_OK;
+    /* Sync the suit's file list to disk before sending. Otherwise, after a crash, another file
+     * could get this file's number, which the case system already knows. */
+    if (c->synced_suit_id != r->filed_id || c->synced_ms != r->added_ms) TRY(db_sync(c->db));
+    c->synced_suit_id = r->filed_id;
+    c->synced_ms = r->added_ms;
+    TRY(post_file_to_case_system(a));
+    a->state = FILE_SENT;
+    return GZ_OK;
+}
+
+/* Stores the outcome of an attempt to send a file. It is not synced to disk, because after a crash
+ * the case system is asked again whether it has the file. */
+static enum gz_err store_upload_outcome(const struct file_upload_attempt *a)
+{
+    const struct file_exchange_job *c = a->job;
+    const int64_t                   now_ms = time_to_ms(clock_now());
+    const int64_t wait_ms = a->state == FILE_REFUSED ? CASE_REFUSED_MS : CASE_UNANSWERED_MS;
+    TRY(db_begin_early(c->db));
+    DEFER(db_rollback) struct db *open = c->db;
+    TRY(case_file_item_set_state(c->court, c->db, &a->item,
+                                 (struct case_file_item_state_change){
+                                     a->state, now_ms, now_ms + wait_ms, buf_bytes(&a->note)}));
+    return db_commit(c->db);
+}
+
+/* Sends the next file that is due. An unreadable file is marked as refused, so that it does not
+ * hold up the others. */
+enum gz_err case_files_send_next(struct file_exchange_job *c)
+{
+    DEFER(file_upload_attempt_fini) struct file_upload_attempt a = {.job = c};
+    TRY(case_file_item_next_to_send(c->court, c->db, clock_now(), &a.item));
+    TRY(filing_row_get_by_id(c->db, a.item.row.filed_id, &a.suit));
+    TRY(lost_case_original_receipt_id(c->db, a.suit.id, a.suit.receipt_id));
+    const enum gz_err e = try_uploading_file(&a);
+    const bool        is_damaged = e == GZ_MISSING || e == GZ_MISMATCH || e == GZ_CORRUPT;
+    if (is_damaged) {
+        log_line(LOG_ERROR, "court", "a file cannot be read reference=%s number=%d",
+                 a.suit.reference, a.item.row.number);
+        TRY(buf_add_str(&a.note, "平台无法读取该文件，请联系运维人员"));
+    }
+    if (e == GZ_DENIED && a.note.n == 0) TRY(buf_add_str(&a.note, "办案系统未说明原因"));
+    if (e != GZ_OK) a.state = e == GZ_DENIED || is_damaged ? FILE_REFUSED : FILE_WAITING;
+    if (a.state != 0) TRY(store_upload_outcome(&a));
+    return a.state == FILE_WAITING ? e : GZ_OK;
+}
+
+/* --- requeuing files at start-up -------------------------------------------------------------- */
+
+struct resendable_file_collector {
+    const struct case_system_config *system;
+    /* the files that can now be sent, as an array of struct suit_file_key */
+    struct buf                       sendable_keys;
+};
+struct suit_file_key {
+    int64_t suit_id;
+    int     file_number;
+};
+
+static void resendable_file_collector_fini(struct resendable_file_collector *x)
+{
+    buf_fini(&x->sendable_keys);
+}
+
+static enum gz_err collect_file_if_sendable(void *ctx, const struct case_file_item_row *r,
+                                            struct bytes name, struct bytes note)
+{
+    struct resendable_file_collector *x = ctx;
+    const struct suit_file_key        key = {r->filed_id, r->number};
+    (void)name, (void)note;
+    if (case_file_unsendable_reason(x->system, r) != NULL) return GZ_OK;
+    return buf_add(&x->sendable_keys, (struct bytes){(const uint8_t *)&key, sizeof key});
+}
+
+enum gz_err case_files_requeue_at_startup(const struct file_exchange_job *c)
+{
+    DEFER(resendable_file_collector_fini)
+    struct resendable_file_collector         x = {.system = c->system};
+    const struct case_file_item_state_change change = {FILE_WAITING, time_to_ms(clock_now()),
+                                                       .next_ms = time_to_ms(clock_now())};
+    if (c->court->sends_files)
+        TRY(case_file_item_each_manual_import(c->db, collect_file_if_sendable, &x));
+    const struct suit_file_key *keys = (const void *)x.sendable_keys.p;
+    DB_BEGIN(c->db);
+    TRY(case_file_item_postpone_all_unsent(c->db, change.now_ms + CASE_UNANSWERED_MS));
+    for (size_t i = 0; i < x.sendable_keys.n / sizeof *keys; i++)
+        TRY(case_file_item_row_set_state(c->db, keys[i].suit_id, keys[i].file_number, &change));
+    return db_commit(c->db);
+}

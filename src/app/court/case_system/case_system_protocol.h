@@ -1,0 +1,59 @@
+/* The protocol of the courts' case system: field names translated by the mapping, and signed HTTP
+ * calls. Such systems always answer 200 and put the result code in the body. */
+#pragma once
+#include "app/court/case_system/case_system_sync.h"
+#include "app/court/filing_content.h"
+#include "base/time.h"
+#include "host/http_client_stream.h"
+
+enum { CASE_TARGET_MAX = 512 };
+
+/* Returns the case system's name for the platform's `name`, from the mapping file's table
+ * `mapping_table`; "" if there is none. */
+const char   *case_system_translate_name(const struct case_system_config *s,
+                                         const char *mapping_table, const char *name);
+/* Returns the field of a JSON object from the case system that the platform calls `name` (mapping
+ * table "fields"). The value is borrowed, or NULL. */
+const json_t *case_system_object_field(const struct case_system_config *s, const json_t *object,
+                                       const char *name);
+/* Returns the detail of a case system event that the platform calls `name` (mapping table "says").
+ * The value is borrowed, or NULL. */
+const json_t *case_system_event_detail(const struct case_system_config *s, const json_t *event,
+                                       const char *name);
+/* Converts a Beijing time such as "2026-12-24 09:30:00" or "2026-12-24 09:30" to RFC 3339. Returns
+ * NULL if `time_text` is not such a time. */
+const char   *case_system_time_to_rfc3339(const json_t *time_text, char out[TIME_TEXT_SIZE]);
+
+/* The options of one signed HTTP request to the case system. A member that is 0 gets its
+ * default. */
+struct case_system_call_options {
+    struct http_client *http; /* the client for a GET; a POST opens a connection of its own */
+    unsigned            timeout_ms;
+    size_t              response_size_max;
+    const _Atomic bool *is_stopping; /* once the flag is set, the wait for an answer is abandoned */
+    /* Receives the case system's error text if it refuses; the text may name a party */
+    struct buf         *refusal_text;
+};
+/* Sends a GET to the case system, and sets *data to the response's data (a new reference). GZ_BUSY:
+ * no answer. GZ_DENIED: the system refused. */
+enum gz_err case_system_http_get(const struct case_system_config *s,
+                                 struct case_system_call_options call, const char *target,
+                                 json_t **data);
+/* Queries the case system for its entries on a filing's receipt ID. `path_key` names the mapping
+ * file's setting with the URL path, such as "case_path", and `query_field` names the query
+ * parameter. The caller releases the array *found. */
+enum gz_err case_system_find_by_receipt_id(const struct case_system_config *s,
+                                           struct http_client *http, const char *path_key,
+                                           const char *query_field, const char *receipt_id,
+                                           json_t **found);
+/* Posts `object` to the case system at most once, even if the connection breaks. `path_key` names
+ * the mapping file's setting that holds the URL path. */
+enum gz_err case_system_http_post(const struct case_system_config *s,
+                                  struct case_system_call_options call, const char *path_key,
+                                  const json_t *object);
+/* Posts a large body to the case system as a stream, at most once. The signature is sent before the
+ * body, so the caller gives two sources of the same bytes: one to sign and one to send. An error of
+ * the first source is returned unchanged. */
+enum gz_err case_system_http_post_stream(const struct case_system_config *s,
+                                         struct case_system_call_options call, const char *path_key,
+                                         const struct http_body_source bodies[2]);

@@ -1,0 +1,601 @@
+#include "app/court/case_system/case_system_sync.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "app/court/case_event_to_docket.h"
+#include "app/court/case_system/stale_event_detection.h"
+#include "app/court/case_system/court_document_fetch.h"
+#include "app/court/case_system/motion_forwarding.h"
+#include "app/court/case_system/suit_correction_sync.h"
+#include "app/court/case_system/case_request_builder.h"
+#include "app/court/case_system/case_system_protocol.h"
+#include "app/court/case_system/jurisdiction_ruling_events.h"
+#include "app/court/case_system/queued_event_encryption.h"
+#include "app/court/docket_duplicate_detection.h"
+#include "app/court/filing/clerk_case_corrections.h"
+#include "app/court/filing/plaintiff_requests_in_suit.h"
+#include "app/court/filing/merge_later_filings.h"
+#include "app/court/filing_status.h"
+#include "app/court/party/defendant_appeal.h"
+#include "app/court/cases_lost_in_restore.h"
+#include "base/text.h"
+#include "base/wiped_buf.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "store/court/status_webhook_queue.h"
+#include "store/court/case_event_queue.h"
+#include "store/court/case_system_suit_queue.h"
+#include "store/court/case_file_item.h"
+#include "store/court/pending_acceptance_notices.h"
+#include "store/db/db_server.h"
+
+enum {
+    AGAIN_MS = 10 * 1000,
+    AGAIN_MS_MAX = 3600 * 1000,
+    /* How long to wait for the case system to report a suit's case number before polling for it */
+    SILENCE_MS = 10 * 1000,
+    /* how long to delay notifying the filer while more events are queued, so that one callback
+     * covers several steps */
+    GATHER_S = 5,
+};
+
+/* --- sending suits to the case system --------------------------------------------------------- */
+
+/* Sends the suit to the case system, unless that system has it already. If the suit is sent, *sent
+ * receives a hash of the values sent. */
+static enum gz_err send_suit_if_not_in_case_system(const struct court_staff_context *d,
+                                                   const struct case_system_config  *s,
+                                                   struct http_client               *http,
+                                                   const struct filing_row          *f,
+                                                   struct case_system_sync_state    *sent)
+{
+    DEFER(json_unref) json_t                        *cases = NULL;
+    DEFER(filing_content_fini) struct filing_content line = {0};
+    TRY(case_system_find_by_receipt_id(s, http, "case_path", "ref", f->receipt_id, &cases));
+    if (json_array_size(cases) > 0) return GZ_OK;
+    TRY(case_system_sync_get_state(d->db, f->id, sent));
+    TRY(merged_filing_decode(d, f, &line));
+    TRY(suit_correction_hash_suit_data(s, f, &line, &sent->sent_values_hash));
+    sent->next_ms = 0;
+    DEFER(json_unref) json_t *request = case_request_build_for_suit(s, f, &line);
+    TRY(db_check_lease(d->db));
+    return case_system_http_post(s, (struct case_system_call_options){0}, "case_path", request);
+}
+
+static enum gz_err store_suit_submission_state(struct db *db, struct case_system_queued_suit *l)
+{
+    DB_BEGIN(db);
+    TRY(case_system_queue_put_suit(db, l));
+    return db_commit(db);
+}
+
+/* Cancels the clerk's approval of a suit, so that the clerk decides again. This is used when the
+ * case system has since reported a case that may be this same suit. */
+static enum gz_err cancel_suit_approval(const struct court *c, struct db *db, int64_t filed_id)
+{
+    DEFER(filing_row_fini) struct filing_row f = {0};
+    DB_BEGIN(db);
+    TRY(case_system_queue_remove_suit(db, filed_id));
+    TRY(filing_row_get_by_id(db, filed_id, &f));
+    TRY(filing_row_update(db, &f)); /* Storing the suit's row again, unchanged, makes the staff's
+                                       cached lists refresh (filing_list_index.h). */
+    TRY(db_commit(db));
+    log_line(LOG_WARNING, "court", "an approved suit may have a case already: its clerk is asked");
+    c->changed(c->ctx);
+    return GZ_OK;
+}
+
+enum gz_err case_system_send_next_suit(const struct court *c, const struct case_system_config *s,
+                                       struct db *db, struct http_client *http, bool *was_due)
+{
+    DEFER(filing_row_fini) struct filing_row f = {0};
+    struct case_system_queued_suit           l;
+    bool                                     is_untold = false;
+    const int64_t                            now_ms = time_to_ms(clock_now());
+    const enum gz_err                        found = case_system_queue_next_due_suit(db, false, &l);
+    *was_due = found == GZ_OK && l.next_ms <= now_ms;
+    if (found == GZ_MISSING) return GZ_OK;
+    TRY(found);
+    if (!*was_due) return GZ_OK;
+    TRY(filing_row_get_by_id(db, l.filed_id, &f));
+    TRY(lost_cases_have_new_match(db, &f, &l, &is_untold));
+    if (is_untold) return cancel_suit_approval(c, db, f.id);
+    struct case_system_sync_state sent = {0};
+    const enum gz_err             e = send_suit_if_not_in_case_system(
+                    &(struct court_staff_context){.court = c, .db = db}, s, http, &f, &sent);
+    if (e != GZ_OK && e != GZ_BUSY && e != GZ_DENIED) return e;
+    l.is_received = e == GZ_OK;
+    l.tries++;
+    l.next_ms = now_ms + (e == GZ_OK ? SILENCE_MS : e == GZ_DENIED ? AGAIN_MS_MAX : AGAIN_MS);
+    DB_BEGIN(db);
+    TRY(case_system_queue_put_suit(db, &l));
+    if (sent.filed_id != 0) TRY(case_system_sync_set_state(db, &sent));
+    return db_commit(db);
+}
+
+/* --- entering the case system's events in the docket ------------------------------------------ */
+
+/* Copies the fee from the event into the status. The platform does not calculate it. */
+static enum gz_err copy_event_fee_to_status(const struct case_system_config *s, const json_t *event,
+                                            const char *code, json_t *status)
+{
+    const char *amount = json_string_value(case_system_event_detail(s, event, "fee"));
+    json_t     *fee = json_object_get(status, "fee");
+    if (amount == NULL && strcmp(code, "fee_paid") == 0) /* no amount means paid in full */
+        amount = json_string_value(json_object_get(fee, "amount"));
+    if (amount == NULL) return GZ_OK;
+    if (strcmp(code, "fee_paid") == 0)
+        return fee == NULL || json_object_set_new(fee, "paid", json_string(amount)) == 0
+                   ? GZ_OK
+                   : GZ_MEMORY;
+    fee = json_pack("{s:s, s:s*, s:s*, s:s}", "amount", amount, "due_by",
+                    json_string_value(case_system_event_detail(s, event, "due_by")), "payment_code",
+                    json_string_value(case_system_event_detail(s, event, "payment_code")), "paid",
+                    "0.00");
+    return json_put(status, "fee", fee);
+}
+
+/* Returns the docket code or the new suit state for a case system event. `rule` is the mapping
+ * file's entry for the event's type. The event's outcome is looked up in the rule's table
+ * `result_table`; if it is not there, the rule's value under `default_key` is returned. */
+static const char *map_event_to_code_or_state(const struct case_system_config *s,
+                                              const json_t *rule, const json_t *event,
+                                              const char *result_table, const char *default_key)
+{
+    const json_t *details = case_system_object_field(s, event, "says");
+    const char   *result = json_string_value(json_object_get(details, "result"));
+    const char   *by_result =
+        result == NULL
+              ? NULL
+              : json_string_value(json_object_get(json_object_get(rule, result_table), result));
+    return by_result != NULL ? by_result : json_string_value(json_object_get(rule, default_key));
+}
+
+/* An event from the case system that is being entered in the docket. */
+struct incoming_case_event {
+    const struct court              *court;
+    const struct case_system_config *system;
+    struct db                       *db;
+    /* `event` is the case system's event, and `rule` is the mapping file's entry for its type */
+    const json_t                    *rule, *event;
+    struct announced_court_document  document;
+    /* true once a document download has timed out in the current batch of events */
+    bool                            *has_timed_out;
+    /* True if the case system returned the maximum number of events, so more may follow */
+    bool                             has_more_events;
+};
+
+/* Sets the case number and marks the acceptance notice as due. If the event does not bring that
+ * notice, the clerk has to upload it. */
+static enum gz_err store_assigned_case_number(const struct incoming_case_event *n,
+                                              const char *number, json_t *status,
+                                              const struct filing_row *f)
+{
+    if (number == NULL || json_object_get(status, "case_number") != NULL) return GZ_OK;
+    TRY(json_put(status, "case_number", json_string(number)));
+    TRY(case_file_list_row_create(n->db, f->id));
+    return acceptance_notice_mark_due(n->db, f->id);
+}
+
+static struct court_staff_context staff_context_for_event(const struct incoming_case_event *n)
+{
+    return (struct court_staff_context){.court = n->court, .db = n->db, .now = clock_now()};
+}
+
+/* Reads the filing's JSON with the clerk's corrections, and keeps each party's original name as
+ * "filed_name". The case system may use either name. */
+static enum gz_err read_corrected_filing(const struct incoming_case_event *n,
+                                         const struct filing_row *f, json_t **out)
+{
+    const struct court_staff_context desk = {.court = n->court, .db = n->db};
+    TRY(merged_filing_json_except(&desk, f, 0, out));
+    JSON_EACH(p, json_object_get(*out, "participants"))
+        json_object_set(p, "filed_name", json_object_get(p, "name"));
+    return case_corrections_apply_stored(&desk, f, *out);
+}
+
+/* An event's details, converted for a docket entry. */
+struct converted_event_details {
+    json_t    *fields;
+    struct buf text; /* the docket entry's text, NUL-terminated; empty if it has none */
+    char       when[TIME_TEXT_SIZE];
+};
+static void converted_event_details_fini(struct converted_event_details *p)
+{
+    json_decref(p->fields);
+    wiped_buf_fini(&p->text);
+}
+
+/* Sets the time of the step that a docket entry reports (e->when). For a hearing this is the time
+ * of the hearing, never the time at which it was scheduled. */
+static enum gz_err set_entry_time_from_event(const struct incoming_case_event *n,
+                                             struct converted_event_details   *p,
+                                             struct docket_entry_draft        *e)
+{
+    const bool    is_hearing = strcmp(e->code, "hearing") == 0;
+    const json_t *time_text = is_hearing ? case_system_event_detail(n->system, n->event, "hearing")
+                                         : case_system_object_field(n->system, n->event, "at");
+    e->when = case_system_time_to_rfc3339(time_text, p->when);
+    if (e->when != NULL || (time_text == NULL && !is_hearing)) return GZ_OK;
+    return case_event_field_mark_unusable(p->fields, "when");
+}
+
+static enum gz_err drop_unknown_asset_number(const struct incoming_case_event *n,
+                                             const struct filing_row *f, json_t *fields)
+{
+    uint64_t asset_number = 0;
+    bool     is_unknown = false;
+    if (text_to_u64(json_member_bytes(fields, "thing"), UINT64_MAX, &asset_number) != GZ_OK)
+        return GZ_OK;
+    TRY(is_freeze_asset_number_unknown(n->court, n->db, f, asset_number, &is_unknown));
+    if (!is_unknown) return GZ_OK;
+    (void)json_object_del(fields, "thing");
+    return case_event_field_mark_unusable(fields, "thing");
+}
+
+/* Fills a docket entry's fields, time and text from a case system event. The text comes from the
+ * event field that the mapping file names under "text", by default from the field "result". */
+static enum gz_err fill_docket_entry_from_event(const struct incoming_case_event *n,
+                                                const struct filing_row          *f,
+                                                struct converted_event_details   *p,
+                                                struct docket_entry_draft        *e)
+{
+    DEFER(json_unref) json_t *registered = NULL;
+    const json_t             *details = case_system_object_field(n->system, n->event, "says");
+    const char               *place = json_string_value(json_object_get(n->rule, "text"));
+    TRY(buf_add_str(&p->text, json_member_str(details, place != NULL ? place : "result")));
+    /* Decrypting the filing is the most expensive step, so do it only when party names are
+     * needed. */
+    if (p->text.n > 0 || json_object_get(json_object_get(n->rule, "members"), "party") != NULL)
+        TRY(read_corrected_filing(n, f, &registered));
+    e->extra_fields = p->fields = case_event_to_docket_fields(
+        n->system->mapping, n->rule, details, json_object_get(registered, "participants"));
+    if (p->fields == NULL) return GZ_MEMORY;
+    TRY(set_entry_time_from_event(n, p, e));
+    TRY(drop_unknown_asset_number(n, f, p->fields));
+    if (json_object_get(p->fields, "set_aside") != NULL)
+        log_line(LOG_WARNING, "court", "members of an event are set aside reference=%s code=%s",
+                 f->reference, e->code);
+    if (p->text.n == 0) return GZ_OK;
+    TRY(merged_filing_mask_parties(&(struct court_staff_context){.court = n->court, .db = n->db}, f,
+                                   registered, &p->text));
+    TRY(buf_add_byte(&p->text, 0));
+    e->text = (const char *)p->text.p;
+    return GZ_OK;
+}
+
+/* Changes the suit's state to the one that the mapping file gives for this case system event. If
+ * the event's docket code is not the new state's name, adds an extra docket entry named after the
+ * state. */
+static enum gz_err apply_event_state_change(const struct incoming_case_event *n,
+                                            const struct docket_entry_draft *e, json_t *status,
+                                            struct filing_row *f)
+{
+    const char *state = map_event_to_code_or_state(n->system, n->rule, n->event, "states", "state");
+    enum court_filing_state to;
+    if (state == NULL || court_filing_state_from_name(state, &to) != GZ_OK) return GZ_OK;
+    if (court_filing_state_transition(&f->state, e->by, to) != GZ_OK || strcmp(state, e->code) == 0)
+        return GZ_OK;
+    return filing_status_apply_change(
+        f, status,
+        &(struct docket_entry_draft){.by = e->by, .code = state, .at = e->at, .when = e->when});
+}
+
+/* Marks pending motions as granted when a case system event reports the step that they asked for.
+ * If the event names a specific motion, other motions are left alone, except that a withdrawn
+ * suit's withdrawal requests are always granted. */
+static enum gz_err grant_motions_fulfilled_by_event(const struct incoming_case_event *n,
+                                                    const struct filing_row          *f,
+                                                    const struct docket_entry_draft  *e)
+{
+    if (f->state == COURT_WITHDRAWN)
+        return suit_requests_grant_withdrawals(
+            n->db, f, &(struct docket_entry_draft){.at = e->at, .when = e->when, .text = e->text});
+    if (json_is_string(case_system_event_detail(n->system, n->event, "request"))) return GZ_OK;
+    return suit_accept_requests_fulfilled_by_step(n->court, n->db, f, e);
+}
+
+static enum gz_err add_event_to_docket(const struct incoming_case_event *n, struct filing_row *f)
+{
+    const struct case_system_config *s = n->system;
+    DEFER(json_unref) json_t        *status = filing_status_load(f);
+    DEFER(converted_event_details_fini) struct converted_event_details parts = {0};
+    DEFER(docket_fini) struct docket                                   docket = {0};
+    const char *code = map_event_to_code_or_state(s, n->rule, n->event, "codes", "code");
+    const char *by = json_string_value(json_object_get(n->rule, "by"));
+    if (status == NULL || code == NULL || by == NULL) return GZ_CORRUPT;
+    struct docket_entry_draft e = {.by = strcmp(by, "judge") == 0 ? BY_JUDGE : BY_CASE_SYSTEM,
+                                   .code = code,
+                                   .at = clock_now()};
+    TRY(fill_docket_entry_from_event(n, f, &parts, &e));
+    TRY(adjust_docket_entry_for_ruling_event(s, n->event, status, &e, parts.fields));
+    TRY(docket_decode(status, &docket));
+    const struct docket_entry       *known = docket_find_duplicate_manual_entry(&docket, &e);
+    const struct court_staff_context desk = staff_context_for_event(n);
+    DEFER(json_unref) json_t        *before = known != NULL ? json_deep_copy(status) : NULL;
+    const enum court_filing_state    was = f->state;
+    TRY(apply_event_state_change(n, &e, status, f));
+    TRY(store_assigned_case_number(
+        n, json_string_value(case_system_event_detail(s, n->event, "number")), status, f));
+    TRY(copy_event_fee_to_status(s, n->event, code, status));
+    TRY(grant_motions_fulfilled_by_event(n, f, &e));
+    /* If staff have already entered this procedural step by hand, and the event changes nothing
+     * else, add only the event's court document. */
+    if (known != NULL && f->state == was && json_equal(before, status))
+        return announced_document_enter_separately(&desk, &n->document, known, f);
+    TRY(announced_document_attach_to_entry(&desk, &n->document, f, &e));
+    TRY(filing_status_apply_change(f, status, &e));
+    TRY(filing_row_update(n->db, f));
+    TRY(recheck_appeals_after_docket_entry(&desk, docket_code_from_name(e.code), f));
+    /* Each callback makes the filer recalculate the loan's deadlines, which is expensive. So delay
+     * it while more events are queued. */
+    return status_webhook_queue_now(n->db, f, time_add_s(e.at, n->has_more_events ? GATHER_S : 0));
+}
+
+/* If the event names a follow-up filing, such as a motion, applies the ruling on that filing. The
+ * mapping's key "ruling" names the event field with the outcome; without that key, the motion
+ * counts as granted. This runs before the event gets its docket entry, because that entry may
+ * concern a party whom the motion adds. */
+static enum gz_err apply_ruling_on_motion(const struct incoming_case_event *n, struct filing_row *f)
+{
+    const struct case_system_config *s = n->system;
+    const char                      *place = json_string_value(json_object_get(n->rule, "ruling"));
+    char                             when[TIME_TEXT_SIZE];
+    struct case_motion_ruling        a = {.new_state = COURT_ACCEPTED, .is_implied = place == NULL};
+    a.receipt_id = json_string_value(case_system_event_detail(s, n->event, "request"));
+    a.when = case_system_time_to_rfc3339(case_system_object_field(s, n->event, "at"), when);
+    if (a.receipt_id == NULL) return GZ_OK;
+    if (place != NULL &&
+        !case_system_parse_ruling_code(
+            s, json_object_get(case_system_object_field(s, n->event, "says"), place),
+            &a.new_state)) {
+        log_line(LOG_WARNING, "court", "an answer is not understood reference=%s", f->reference);
+        return GZ_OK;
+    }
+    TRY(motion_apply_case_system_ruling(n->court, n->db, f->id, &a));
+    return filing_row_get_by_id(n->db, f->id, f);
+}
+
+static enum gz_err apply_incoming_event(const struct incoming_case_event *n, struct filing_row *f)
+{
+    enum event_freshness order;
+    TRY(event_classify_freshness(n->system, n->db, f->id, n->event,
+                                 json_member_str(n->rule, "code"), &order));
+    if (order != EVENT_IN_ORDER) {
+        log_line(LOG_WARNING, "court", "an event is left out as %s reference=%s",
+                 order == EVENT_DUPLICATE ? "doubled" : "outdated", f->reference);
+        return GZ_OK;
+    }
+    TRY(apply_ruling_on_motion(n, f));
+    if (json_object_get(n->rule, "ruling") == NULL) return add_event_to_docket(n, f);
+    const struct court_staff_context desk = staff_context_for_event(n);
+    return announced_document_enter_separately(&desk, &n->document, NULL, f);
+}
+
+/* Returns the case number if this is the event that assigns it, else NULL. */
+static const char *assigned_case_number(const struct incoming_case_event *n)
+{
+    const char *code = map_event_to_code_or_state(n->system, n->rule, n->event, "codes", "code");
+    if (code == NULL || strcmp(code, "accepted") != 0) return NULL;
+    return json_string_value(case_system_event_detail(n->system, n->event, "number"));
+}
+
+/* Queues a case system event that cannot be entered in the docket yet. The event is dropped if
+ * `receipt_id` is malformed, because no filing can ever match it. */
+static enum gz_err queue_event_until_suit_ready(const struct incoming_case_event *n, uint64_t seq,
+                                                const char *receipt_id)
+{
+    const char   *number = assigned_case_number(n);
+    const json_t *at = case_system_object_field(n->system, n->event, "at");
+    if (!entry_id_has_form(bytes_str(receipt_id))) return GZ_OK;
+    DEFER(buf_fini) struct buf sealed = {0};
+    TRY(queued_event_encrypt(n->court, seq, n->event, &sealed));
+    struct new_case_system_event early = {.seq = seq,
+                                          .receipt_id = bytes_str(receipt_id),
+                                          .event = buf_bytes(&sealed),
+                                          .case_number = bytes_str(number != NULL ? number : "")};
+    return lost_cases_queue_unmatched_event(n->db, &early, json_string_value(at));
+}
+
+static enum gz_err fetch_document_announced_by_event(struct http_client         *http,
+                                                     struct incoming_case_event *n)
+{
+    n->document =
+        (struct announced_court_document){.system = n->system, .rule = n->rule, .event = n->event};
+    return announced_document_fetch(&n->document, http, n->has_timed_out);
+}
+
+static enum gz_err enter_or_queue_event(struct incoming_case_event *n, struct http_client *http)
+{
+    DEFER(filing_row_fini) struct filing_row f = {0};
+    const struct case_system_config         *s = n->system;
+    const json_t                            *event = n->event;
+    const char      *ref = json_string_value(case_system_object_field(s, event, "ref"));
+    const char      *sort = json_string_value(case_system_object_field(s, event, "sort"));
+    const json_int_t seq = json_integer_value(case_system_object_field(s, event, "seq"));
+    bool             waits = false;
+    if (ref == NULL || sort == NULL || seq <= 0) return GZ_MALFORMED;
+    n->rule = json_object_get(json_object_get(s->mapping, "events"), sort);
+    TRY(fetch_document_announced_by_event(http, n));
+    /* The transaction need not be synced to disk yet: an event that a crash undoes is fetched
+     * again, and no filer has been notified of it. */
+    TRY(db_begin_early(n->db));
+    DEFER(db_rollback) struct db *open = n->db;
+    const enum gz_err             e = filing_row_get_by_receipt_id(n->db, bytes_str(ref), &f);
+    if (e != GZ_OK && e != GZ_MISSING) return e;
+    /* If earlier events of this filing are still queued, for example because it was just
+     * resubmitted, queue this event too, to keep their order. */
+    TRY(case_event_is_queued_for_receipt_id(n->db, bytes_str(ref), &waits));
+    /* Queue the event until the suit has a case number. Before that, a payment event would find no
+     * fee to settle, and a closing event no case to close. */
+    if (f.state == COURT_RECEIVED || f.state == COURT_SUPPLEMENT_DUE)
+        waits = assigned_case_number(n) == NULL;
+    if (n->rule != NULL)
+        TRY(e == GZ_OK && !waits ? apply_incoming_event(n, &f)
+                                 : queue_event_until_suit_ready(n, (uint64_t)seq, ref));
+    if (n->rule == NULL) log_line(LOG_WARNING, "court", "an event of the case system has no rule");
+    TRY(case_event_feed_set_position(n->db, (uint64_t)seq));
+    return db_commit(n->db);
+}
+
+static void incoming_case_event_fini(struct incoming_case_event *n)
+{
+    announced_document_fini(&n->document);
+}
+
+/* Calls the platform's callbacks for changed filings and for new records to publish. The second is
+ * needed because a case system event may bring a court decision, which goes on the chain. */
+static void signal_docket_changes(const struct court *c)
+{
+    c->recorded(c->ctx);
+    c->changed(c->ctx);
+}
+
+enum gz_err case_system_fetch_and_apply_events(const struct court              *c,
+                                               const struct case_system_config *s, struct db *db,
+                                               struct http_client *http, size_t *n)
+{
+    DEFER(json_unref) json_t *events = NULL;
+    const json_t             *event;
+    size_t                    i;
+    uint64_t                  after = 0;
+    bool                      is_slow = false;
+    char                      target[CASE_TARGET_MAX];
+    TRY(case_event_feed_get_position(db, &after));
+    (void)snprintf(target, sizeof target, "%s?after=%llu&limit=%d",
+                   json_string_value(json_object_get(s->mapping, "events_path")),
+                   (unsigned long long)after, CASE_EVENTS_MAX);
+    *n = 0;
+    const enum gz_err e =
+        case_system_http_get(s, (struct case_system_call_options){.http = http}, target, &events);
+    /* The case system is unreachable or refused; try again later */
+    if (e == GZ_BUSY || e == GZ_DENIED) return GZ_OK;
+    TRY(e);
+    json_array_foreach(events, i, event) {
+        DEFER(incoming_case_event_fini)
+        struct incoming_case_event incoming = {c, s, db, .event = event, .has_timed_out = &is_slow};
+        incoming.has_more_events = json_array_size(events) >= CASE_EVENTS_MAX;
+        TRY(enter_or_queue_event(&incoming, http));
+    }
+    TRY(db_sync(db));
+    *n = i;
+    if (i > 0) signal_docket_changes(c);
+    return GZ_OK;
+}
+
+/* --- applying queued events once their suit is ready for them --------------------------------- */
+
+static enum gz_err apply_queued_event(struct incoming_case_event *n, struct http_client *http,
+                                      const struct queued_case_system_event *queued)
+{
+    DEFER(filing_row_fini) struct filing_row f = {0};
+    const char *sort = case_system_translate_name(n->system, "fields", "sort");
+    const char *code = json_string_value(json_object_get(n->event, sort));
+    if (code != NULL)
+        n->rule = json_object_get(json_object_get(n->system->mapping, "events"), code);
+    if (n->rule != NULL) TRY(fetch_document_announced_by_event(http, n));
+    DB_BEGIN(n->db);
+    TRY(filing_row_get_by_id(n->db, queued->filed_id, &f));
+    if (n->rule != NULL) TRY(apply_incoming_event(n, &f));
+    TRY(case_event_dequeue(n->db, queued->seq));
+    return db_commit(n->db);
+}
+
+enum gz_err case_system_apply_queued_events(const struct court              *c,
+                                            const struct case_system_config *s, struct db *db,
+                                            struct http_client *http)
+{
+    bool is_slow = false;
+    for (bool was_due = false;; was_due = true) {
+        DEFER(queued_case_system_event_fini) struct queued_case_system_event kept = {0};
+        const enum gz_err e = case_event_get_next_ready_to_apply(db, &kept);
+        if (e == GZ_MISSING && was_due) signal_docket_changes(c);
+        if (e == GZ_MISSING) return GZ_OK;
+        TRY(e);
+        DEFER(json_unref) json_t *event = NULL;
+        const enum gz_err         opened =
+            queued_event_decrypt(c, kept.seq, buf_bytes(&kept.encrypted_event), &event);
+        if (opened == GZ_MEMORY) return opened;
+        /* Log and skip a queued event that cannot be decrypted, so that it does not block other
+         * cases' events. */
+        if (opened != GZ_OK)
+            log_line(LOG_ERROR, "court", "a waiting event cannot be read and is left out seq=%llu",
+                     (unsigned long long)kept.seq);
+        DEFER(incoming_case_event_fini)
+        struct incoming_case_event n = {c, s, db, .event = event, .has_timed_out = &is_slow};
+        TRY(apply_queued_event(&n, http, &kept));
+    }
+}
+
+/* --- polling for case numbers whose event was lost -------------------------------------------- */
+
+/* Returns the mapping's rule for the event that assigns the case number. */
+static const json_t *find_acceptance_event_rule(const struct case_system_config *s)
+{
+    const char *sort;
+    json_t     *rule;
+    json_object_foreach(json_object_get(s->mapping, "events"), sort, rule) {
+        if (strcmp(json_member_str(rule, "code"), "accepted") == 0) return rule;
+    }
+    return NULL;
+}
+
+static enum gz_err store_polled_case_number(const struct court              *c,
+                                            const struct case_system_config *s, struct db *db,
+                                            const json_t *found, int64_t filed_id)
+{
+    DEFER(filing_row_fini) struct filing_row f = {0};
+    DEFER(json_unref)
+    json_t *event = json_pack("{s:O*, s:{s:O}}", case_system_translate_name(s, "fields", "at"),
+                              case_system_object_field(s, found, "at"),
+                              case_system_translate_name(s, "fields", "says"),
+                              case_system_translate_name(s, "says", "number"),
+                              case_system_object_field(s, found, "number"));
+    if (event == NULL) return GZ_MEMORY;
+    DB_BEGIN(db);
+    TRY(filing_row_get_by_id(db, filed_id, &f));
+    const struct incoming_case_event n = {
+        .court = c, .system = s, .db = db, .rule = find_acceptance_event_rule(s), .event = event};
+    TRY(add_event_to_docket(&n, &f));
+    return db_commit(db);
+}
+
+/* Asks the case system for the suit's number. If the system no longer knows the suit, it is marked
+ * to be sent again. */
+static enum gz_err query_case_number(const struct court *c, const struct case_system_config *s,
+                                     struct db *db, struct http_client *http,
+                                     const struct filing_row *f, struct case_system_queued_suit *l)
+{
+    DEFER(json_unref) json_t *cases = NULL;
+    const enum gz_err         e =
+        case_system_find_by_receipt_id(s, http, "case_path", "ref", f->receipt_id, &cases);
+    /* The case system is unreachable or refused; try again later */
+    if (e == GZ_BUSY || e == GZ_DENIED) return GZ_OK;
+    TRY(e);
+    l->is_received = json_array_size(cases) > 0;
+    const json_t *found = json_array_get(cases, 0);
+    if (!json_is_string(case_system_object_field(s, found, "number"))) return GZ_OK;
+    return store_polled_case_number(c, s, db, found, f->id);
+}
+
+enum gz_err case_system_poll_case_number(const struct court *c, const struct case_system_config *s,
+                                         struct db *db, struct http_client *http, bool *was_due)
+{
+    DEFER(filing_row_fini) struct filing_row f = {0};
+    struct case_system_queued_suit           l;
+    const int64_t                            now_ms = time_to_ms(clock_now());
+    const enum gz_err                        found = case_system_queue_next_due_suit(db, true, &l);
+    *was_due = found == GZ_OK && l.next_ms <= now_ms;
+    if (found == GZ_MISSING) return GZ_OK;
+    TRY(found);
+    if (!*was_due) return GZ_OK;
+    TRY(filing_row_get_by_id(db, l.filed_id, &f));
+    const bool is_silent = f.state == COURT_RECEIVED;
+    l.next_ms = is_silent ? now_ms + SILENCE_MS : INT64_MAX;
+    if (is_silent) TRY(query_case_number(c, s, db, http, &f, &l));
+    TRY(store_suit_submission_state(db, &l));
+    if (is_silent) c->changed(c->ctx);
+    return GZ_OK;
+}

@@ -1,0 +1,47 @@
+/* Exchanges suits and events with the courts' case system, another vendor's product that alone
+ * assigns case numbers. Each province has a different one, so a mapping file translates its names
+ * and codes (data/court/case-system-*.json). A suit that a clerk has approved is sent exactly once.
+ * Some systems accept a case twice, so before every attempt the platform asks whether the case
+ * exists. */
+#pragma once
+#include <jansson.h>
+
+#include "app/court/court_platform_context.h"
+#include "host/http_client.h"
+
+struct case_system_config {
+    json_t *mapping; /* translates between the platform's and the case system's names; owned */
+    json_t *complaint_field_rules; /* the filing rules' definition of each complaint field, by name;
+                                      owned */
+    struct buf  signing_secret;    /* the shared secret for signing requests; owned */
+    const char *url;               /* base address, without final '/' */
+};
+void case_system_config_fini(
+    struct case_system_config *s); /* Frees its contents. Use with DEFER. */
+/* Loads the case system's configuration from the mapping file and the signing key's file. The
+ * mapping may name the complaint fields and document types of `rules` (may be NULL) or of the
+ * built-in filing rules. With GZ_MALFORMED, GZ_MISSING or GZ_IO, *why says what is wrong. */
+enum gz_err case_system_load_config(const char *url, const char *mapping_path, const char *key_path,
+                                    const struct court_rules *rules, struct case_system_config *out,
+                                    struct buf *why);
+/* Sends the next suit that is due to the case system. If that system has meanwhile reported a case
+ * that may be this suit (cases_lost_in_restore.h), the suit goes back to its clerk instead.
+ * *was_due is set if there was a suit. */
+enum gz_err case_system_send_next_suit(const struct court *c, const struct case_system_config *s,
+                                       struct db *db, struct http_client *http, bool *was_due);
+enum { CASE_EVENTS_MAX = 50 };
+/* Fetches the case system's new events and enters them in order. *n is their number. If it is
+ * CASE_EVENTS_MAX, there may be more. */
+enum gz_err case_system_fetch_and_apply_events(const struct court              *c,
+                                               const struct case_system_config *s, struct db *db,
+                                               struct http_client *http, size_t *n);
+/* Enters the stored events that were waiting for their filing to be resubmitted or to get its case
+ * number. */
+enum gz_err case_system_apply_queued_events(const struct court              *c,
+                                            const struct case_system_config *s, struct db *db,
+                                            struct http_client *http);
+/* Asks the case system for the number of a suit that it accepted at least ten seconds ago without
+ * reporting one, because it may lose events when it crashes. *was_due is set if there was such a
+ * suit. */
+enum gz_err case_system_poll_case_number(const struct court *c, const struct case_system_config *s,
+                                         struct db *db, struct http_client *http, bool *was_due);

@@ -1,0 +1,14 @@
+/* Recognises rulings on jurisdiction among the case system's events. A case system reports such a
+ * ruling like any other decision, and its service like the service of a judgment. The mapping
+ * file's table `codes` identifies the ruling by the event's result. */
+#pragma once
+#include "app/court/case_system/case_system_sync.h"
+#include "app/court/filing_status.h"
+
+/* Adjusts the docket entry for a case system event in three cases:
+ * - A ruling on jurisdiction gets its result and court in `fields`, the entry's extra fields.
+ * - The service of such a ruling gets the code `jurisdiction_ruled`.
+ * - An appellate decision that remands the case gets the result "remanded". */
+enum gz_err adjust_docket_entry_for_ruling_event(const struct case_system_config *s,
+                                                 const json_t *event, const json_t *status,
+                                                 struct docket_entry_draft *entry, json_t *fields);

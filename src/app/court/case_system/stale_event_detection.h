@@ -1,0 +1,15 @@
+/* Detects duplicate and outdated events. A case system may report an event twice, or an older event
+ * after a newer one. Most steps carry their own date, so their order does not matter. But the last
+ * hearing in the docket is the valid one, so a hearing that was scheduled earlier must not be
+ * entered after one that was scheduled later. */
+#pragma once
+#include "app/court/case_system/case_system_sync.h"
+
+enum event_freshness { EVENT_IN_ORDER, EVENT_DUPLICATE, EVENT_OUTDATED };
+
+/* Notes that the suit has received this case system event, and sets *out to whether it is new, a
+ * duplicate or outdated. docket_entry_code is the code that its docket entry would get. Call inside
+ * a transaction. */
+enum gz_err event_classify_freshness(const struct case_system_config *s, struct db *db,
+                                     int64_t filed_id, const json_t *event, const char *docket_code,
+                                     enum event_freshness *out);

@@ -1,0 +1,185 @@
+/* Compares the contract terms in the complaint with the contract's record. */
+#include <stdio.h>
+
+#include "app/court/comparison/complaint_evidence_comparison.h"
+#include "app/court/filing_json_helpers.h"
+#include "base/beijing.h"
+#include "host/json_type_conversions.h"
+#include "litigation/json_value_parsers.h"
+#include "litigation/lenient_text_compare.h"
+
+enum { PLACE_SIZE = 128 };
+
+/* --- comparing single contract terms ---------------------------------------------------------- */
+
+static bool amounts_match(struct bytes filed, struct bytes proved)
+{
+    struct money a, b;
+    return input_money_decode(filed, &a) && input_money_decode(proved, &b) && money_cmp(a, b) == 0;
+}
+
+/* A record may hold a timestamp where the complaint has a date, so Beijing dates are compared. */
+static bool dates_match(struct bytes filed, struct bytes proved)
+{
+    struct time t;
+    char        day[DATE_TEXT_SIZE];
+    if (time_decode(proved, &t) == GZ_OK) proved = bytes_str(date_encode(date_in_beijing(t), day));
+    return bytes_eq(filed, proved);
+}
+
+static const struct contract_term_check {
+    const char *label, *complaint_field, *record_field;
+    bool (*are_same)(struct bytes filed, struct bytes proved);
+} terms[] = {{"合同编号", "contract_number", "contract_no", id_numbers_match},
+             {"签订日期", "contract_date", "occurred_at", dates_match},
+             {"合同金额", "agreed_amount", "amount", amounts_match},
+             {"到期日", "term_until", "term.end", dates_match}};
+
+/* Searches all contract records with the same number for one that matches the filed value. A
+ * supplementary agreement (补充协议) may have changed the amount or term, or another system may
+ * have recorded them again. */
+static void find_contract_record_matching_term(const struct comparison_context  *c,
+                                               const struct contract_term_check *t,
+                                               struct comparison_check          *row)
+{
+    const struct proved_records *p = c->evidence;
+    for (const struct voucher_record *r = p->records; r < p->records + p->rows.records_n; r++) {
+        const struct bytes own = proved_record_field(p, r, t->record_field);
+        if (!proved_record_is_unreplaced_with_kind(p, r, "loan.contract") || own.n == 0 ||
+            !comparison_record_is_for_sued_contract(c, r))
+            continue;
+        if (t->are_same(row->filed, row->proved)) return;
+        row->record = r;
+        row->proved = own;
+    }
+}
+
+static enum gz_err compare_contract_term(const struct comparison_context  *c,
+                                         const struct contract_term_check *t)
+{
+    char                    place[PLACE_SIZE];
+    struct comparison_check row = {
+        .label = t->label,
+        .json_pointer = place,
+        .reason = "claims_unclear",
+        .filed = bytes_str(json_member_str(c->elements, t->complaint_field)),
+        .proved = proved_record_field(c->evidence, c->contract, t->record_field)};
+    (void)snprintf(place, sizeof place, "/elements/%s", t->complaint_field);
+    if (row.proved.n == 0) return comparison_append_check(c, &row);
+    row.record = c->contract;
+    find_contract_record_matching_term(c, t, &row);
+    if (row.filed.n == 0) row.message = "起诉状要素未填写，未核对";
+    else row.result = t->are_same(row.filed, row.proved) ? COMPARISON_MATCHES : COMPARISON_DIFFERS;
+    return comparison_append_check(c, &row);
+}
+
+/* Reports evidence that belongs to another contract. Records of two loans must not be combined into
+ * one claim. */
+static enum gz_err flag_records_of_other_contract(const struct comparison_context *c)
+{
+    const struct bytes number = proved_record_field(c->evidence, c->contract, "contract_no");
+    if (number.n == 0 || json_member_str(c->elements, "contract_number.2")[0] != 0) return GZ_OK;
+    for (size_t i = 0; i < c->evidence->rows.records_n; i++) {
+        const struct voucher_record *r = &c->evidence->records[i];
+        const struct bytes           own = proved_record_field(c->evidence, r, "contract_no");
+        if (own.n == 0 || comparison_record_is_for_sued_contract(c, r)) continue;
+        return comparison_append_check(
+            c, &(struct comparison_check){
+                   .label = "证据所属合同",
+                   .json_pointer = "/elements/contract_number",
+                   .result = COMPARISON_DIFFERS,
+                   .message = "部分证据登记在另一份合同名下",
+                   .filed = bytes_str(json_member_str(c->elements, "contract_number")),
+                   .proved = own,
+                   .record = r});
+    }
+    return GZ_OK;
+}
+
+/* --- comparing interest rates with the records ------------------------------------------------ */
+
+static bool rates_match(struct bytes filed, struct bytes proved)
+{
+    int32_t a, b;
+    /* Identical texts match even if they have more than the four decimals that a rate can hold. */
+    if (proved.n > 0 && bytes_eq(filed, proved)) return true;
+    return input_rate_decode(filed, &a) && input_rate_decode(proved, &b) && a == b;
+}
+
+/* Returns a record that has this rate, or NULL. A loan note may have its own rate, and rates may
+ * have changed, so drawdowns and rate changes count too. */
+static const struct voucher_record *find_record_with_rate(const struct comparison_context *c,
+                                                          struct bytes                     rate)
+{
+    if (rates_match(rate, proved_record_field(c->evidence, c->contract, "rate")))
+        return c->contract;
+    for (size_t i = 0; i < c->evidence->rows.records_n; i++) {
+        const struct voucher_record *r = &c->evidence->records[i];
+        if ((proved_record_is_unreplaced_with_kind(c->evidence, r, "loan.drawdown") ||
+             proved_record_is_unreplaced_with_kind(c->evidence, r, "loan.rate") ||
+             proved_record_is_unreplaced_with_kind(c->evidence, r, "loan.contract")) &&
+            rates_match(rate, proved_record_field(c->evidence, r, "rate")))
+            return r;
+    }
+    return NULL;
+}
+
+/* Returns the contract's record if it proves this penalty rate, or NULL. A rate also counts as
+ * proved if it is a loan note's own rate plus the contract's penalty surcharge. */
+static const struct voucher_record *find_record_with_penalty_rate(
+    const struct comparison_context *c, struct bytes rate)
+{
+    if (rates_match(rate, proved_record_field(c->evidence, c->contract, "penalty_rate")))
+        return c->contract;
+    JSON_EACH(note, json_object_get(c->recalculated_claim, "notes"))
+        if (rates_match(rate, bytes_str(json_member_str(note, "penalty_rate")))) return c->contract;
+    return NULL;
+}
+
+static const struct contract_rate_check {
+    const char *label, *complaint_field, *record_field;
+    const struct voucher_record *(*find_proof)(const struct comparison_context *c,
+                                               struct bytes                     rate);
+} rates[] = {{"年利率（%）", "annual_rate", "rate", find_record_with_rate},
+             {"罚息年利率（%）", "penalty_rate", "penalty_rate", find_record_with_penalty_rate}};
+
+/* The complaint pleads one rate for all loan notes or one for each. Every pleaded rate must appear
+ * in the evidence. */
+static enum gz_err compare_contract_rate(const struct comparison_context  *c,
+                                         const struct contract_rate_check *t)
+{
+    char                    place[PLACE_SIZE];
+    struct comparison_check row = {
+        .label = t->label,
+        .json_pointer = place,
+        .reason = "claims_unclear",
+        .proved = proved_record_field(c->evidence, c->contract, t->record_field)};
+    const char *name;
+    json_t     *value;
+    (void)snprintf(place, sizeof place, "/elements/%s", t->complaint_field);
+    if (row.proved.n == 0) return comparison_append_check(c, &row);
+    json_object_foreach(json_object_get(c->filing_json, "elements"), name, value) {
+        if (!is_field_or_numbered_variant(name, t->complaint_field) || !json_is_string(value))
+            continue;
+        row.filed = bytes_str(json_string_value(value));
+        row.record = t->find_proof(c, row.filed);
+        row.result = row.record == NULL ? COMPARISON_DIFFERS : COMPARISON_MATCHES;
+        if (row.record == NULL) break;
+    }
+    if (row.record == NULL) row.record = c->contract;
+    if (row.filed.n == 0) row.message = "起诉状要素未填写，未核对";
+    return comparison_append_check(c, &row);
+}
+
+enum gz_err comparison_check_contract_terms(const struct comparison_context *c)
+{
+    if (proved_record_field(c->evidence, c->contract, "contract_no").n == 0)
+        return comparison_append_check(
+            c, &(struct comparison_check){.label = "合同的编号、金额、利率、期限",
+                                          .json_pointer = "/elements/contract_number",
+                                          .message =
+                                              "缺少已通过核验且披露内容的借款合同证书，未核对"});
+    for (size_t i = 0; i < COUNT_OF(terms); i++) TRY(compare_contract_term(c, &terms[i]));
+    for (size_t i = 0; i < COUNT_OF(rates); i++) TRY(compare_contract_rate(c, &rates[i]));
+    return flag_records_of_other_contract(c);
+}

@@ -1,0 +1,274 @@
+/* Finds the recorded repayments that the complaint has not counted, and adds the check of repayment
+ * completeness (还款记录完整性). */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "app/court/comparison/complaint_evidence_comparison.h"
+#include "app/court/filing_json_helpers.h"
+#include "app/loan/loan_claim_calculation.h"
+#include "host/json_type_conversions.h"
+#include "litigation/json_value_parsers.h"
+
+/* --- listing the repayments that reduce the debt ---------------------------------------------- */
+
+struct credited_repayment {
+    const struct voucher_record *record;
+    struct claim_payment         paid;
+    /* true once the payment is matched between the filed evidence and the court's full records */
+    bool                         is_matched;
+};
+struct credited_repayments {
+    struct credited_repayment *all;
+    size_t                     n;
+};
+
+static int compare_repayments_for_sorting(const void *a, const void *b)
+{
+    const struct credited_repayment *x = a, *y = b;
+    const int64_t                    days = date_to_days(x->paid.date) - date_to_days(y->paid.date);
+    if (days != 0) return days < 0 ? -1 : 1;
+    return (x->record > y->record) - (x->record < y->record);
+}
+
+static void add_reversed_or_corrected_day(struct repayment_review *review, struct date day)
+{
+    POOL_EACH(known, review->altered_days)
+        if (date_to_days(*known) == date_to_days(day)) return;
+    POOL_APPEND(&review->pool, review->altered_days, &day);
+}
+
+static void add_uncounted_repayment_to_review(struct repayment_review *review,
+                                              const struct loan_entry *repayment)
+{
+    review->unmatched_n += repayment->use == LOAN_USE_UNMATCHED;
+    review->has_unreadable |= repayment->use == LOAN_USE_UNREADABLE;
+    if (repayment->use == LOAN_USE_REVERSED)
+        add_reversed_or_corrected_day(review, date_of_days(repayment->day));
+}
+
+/* Adds the days of the corrected repayments to the review. It covers all loan notes, because a
+ * correction can move a repayment to a note that the suit does not cover. */
+static void add_corrected_repayments_to_review(struct repayment_review *review,
+                                               const struct voucher    *all)
+{
+    for (const struct voucher_record *r = all->records; r < all->records + all->records_n; r++) {
+        struct date day;
+        if (loan_record_kind_from_name(r->kind) == LOAN_KIND_REPAYMENT && r->corrected_by.n > 0 &&
+            loan_parse_beijing_date(voucher_recorded(r, BYTES_LIT("occurred_at")), &day) == GZ_OK)
+            add_reversed_or_corrected_day(review, day);
+    }
+}
+
+/* Lists the repayments that count towards the debt, sorted by day, by the same rules as the command
+ * `calc loan`. If `review` is not NULL, it receives the repayments that do not count and that a
+ * judge should know of. */
+static enum gz_err list_credited_repayments(const struct voucher *rows, struct memory_pool *pool,
+                                            struct credited_repayments *out,
+                                            struct repayment_review    *review)
+{
+    DEFER(loan_claim_fini) struct loan_claim sorted = {0};
+    if (rows->records_n == 0) return GZ_OK;
+    const enum gz_err e = loan_claim_classify_records(&(struct loan_facts){.rows = *rows}, &sorted);
+    if (e == GZ_MEMORY) return e;
+    /* Classifying the loan's records fails if the loan is too large to calculate a claim for. The
+     * review then reports unreadable repayments. */
+    if (review != NULL) review->has_unreadable = e != GZ_OK;
+    for (size_t i = 0; i < sorted.calculation.entries_n; i++) {
+        const struct loan_entry *entry = &sorted.calculation.entries[i];
+        if (entry->kind != LOAN_KIND_REPAYMENT) continue;
+        if (review != NULL) add_uncounted_repayment_to_review(review, entry);
+        if (entry->use != LOAN_USE_COUNTS) continue;
+        const struct credited_repayment one = {
+            loan_claim_record_of_entry(&sorted, entry),
+            .paid = {date_of_days(entry->day),
+                     money_of_fen(loan_sums_total(loan_sums_of_repayment(entry)))}};
+        POOL_APPEND(pool, *out, &one);
+    }
+    TRY(pool_check_allocations(pool));
+    if (out->n > 0) qsort(out->all, out->n, sizeof *out->all, compare_repayments_for_sorting);
+    return GZ_OK;
+}
+
+static bool is_same_repayment_record(const struct credited_repayment *held,
+                                     const struct credited_repayment *cited)
+{
+    return bytes_eq(held->record->id, cited->record->id) ||
+           bytes_eq(held->record->corrects, cited->record->id);
+}
+
+static bool has_same_date_and_amount(const struct credited_repayment *held,
+                                     const struct credited_repayment *cited)
+{
+    return date_to_days(held->paid.date) == date_to_days(cited->paid.date) &&
+           money_cmp(held->paid.amount, cited->paid.amount) == 0;
+}
+
+/* Pairs each repayment that the plaintiff's calculation counted with at most one repayment in the
+ * court's full records. */
+static void match_court_and_cited_repayments(
+    struct credited_repayments *held, struct credited_repayments *cited, int64_t cutoff_day,
+    bool (*is_same)(const struct credited_repayment *held, const struct credited_repayment *cited))
+{
+    POOL_EACH(cited_payment, *cited) {
+        if (date_to_days(cited_payment->paid.date) > cutoff_day) break;
+        for (size_t i = 0; i < held->n && !cited_payment->is_matched; i++)
+            if (!held->all[i].is_matched && is_same(&held->all[i], cited_payment))
+                held->all[i].is_matched = cited_payment->is_matched = true;
+    }
+}
+
+/* --- reviewing the recorded repayments -------------------------------------------------------- */
+
+static int64_t claimed_amount_in_fen(const struct comparison_context *c, const char *element)
+{
+    const int64_t sum =
+        sum_numbered_fields_in_fen(json_object_get(c->filing_json, "elements"), element);
+    return sum < 0 ? 0 : sum;
+}
+
+static void set_claimed_and_recalculated_sums(const struct comparison_context *c,
+                                              struct repayment_review         *out)
+{
+    const int64_t itemised = claimed_amount_in_fen(c, "term_interest") +
+                             claimed_amount_in_fen(c, "penalty_interest") +
+                             claimed_amount_in_fen(c, "compound_interest");
+    if (c->recalculated_claim == NULL ||
+        !completeness_verdict_has_no_gap(out->completeness.verdict))
+        return;
+    out->is_recalculated = true;
+    out->claimed = money_of_fen(claimed_amount_in_fen(c, "principal") +
+                                (itemised > 0 ? itemised : claimed_amount_in_fen(c, "interest")));
+    out->recalculated = money_of_fen(money_fen(json_member_money(c->recalculated_claim, "total")) -
+                                     money_fen(json_member_money(c->recalculated_claim, "costs")));
+}
+
+/* Extends the periods in which repayments may have gone unrecorded, so that they start on the day
+ * after principal first fell due. A complaint then cannot shorten them by pleading a later date of
+ * default. */
+static void extend_unverified_periods_to_default(const json_t                     *claim,
+                                                 struct loan_records_completeness *completeness)
+{
+    struct date first = {0};
+    JSON_EACH(note, json_object_get(json_object_get(claim, "question"), "notes")) {
+        const struct date dues[] = {
+            json_member_date(note, "maturity"), json_member_date(note, "accelerated_on"),
+            json_member_date(json_array_get(json_object_get(note, "schedule"), 0), "due")};
+        for (size_t i = 0; i < COUNT_OF(dues); i++)
+            if (dues[i].year != 0 &&
+                (first.year == 0 || date_to_days(dues[i]) < date_to_days(first)))
+                first = dues[i];
+    }
+    if (first.year != 0)
+        loan_records_apply_earlier_default_date(completeness,
+                                                date_of_days(date_to_days(first) + 1));
+}
+
+/* Classifies a repayment as counted in the complaint, omitted from it, or made after its cutoff
+ * date. If the claimed sum equals the sum recalculated from all records, no repayment counts as
+ * omitted, because an amendment may have changed the figures without a new calculation. Otherwise a
+ * repayment is reported as omitted only if the evidence has every record that the plaintiff's
+ * calculation cites. */
+static enum repayment_relation_to_claim classify_repayment_against_claim(
+    const struct comparison_context *c, const struct credited_repayment *payment,
+    int64_t cutoff_day, struct repayment_review *review)
+{
+    const bool is_continuous = completeness_verdict_has_no_gap(review->completeness.verdict);
+    if (date_to_days(payment->paid.date) > cutoff_day && (is_continuous || !payment->is_matched))
+        return REPAYMENT_LATER;
+    if (payment->is_matched ||
+        (review->is_recalculated && money_cmp(review->claimed, review->recalculated) == 0))
+        return REPAYMENT_IN_COMPLAINT;
+    if (comparison_evidence_has_cited_records(c)) return REPAYMENT_OMITTED;
+    review->has_unexplained = true;
+    return REPAYMENT_IN_COMPLAINT;
+}
+
+static void add_repayment_to_review(const struct comparison_context *c,
+                                    const struct credited_repayment *p, int64_t cutoff_day,
+                                    struct repayment_review *out)
+{
+    struct recorded_repayment one = {
+        .paid = p->paid, .relation = classify_repayment_against_claim(c, p, cutoff_day, out)};
+    char day[DATE_TEXT_SIZE], amount[MONEY_TEXT_SIZE];
+    if (one.relation == REPAYMENT_IN_COMPLAINT ||
+        (one.relation == REPAYMENT_OMITTED && out->is_recalculated))
+        one.ruling = REPAYMENT_COUNTED;
+    (void)snprintf(one.key, sizeof one.key, "%.*s/%s/%s", (int)p->record->id.n,
+                   (const char *)p->record->id.p, date_encode(p->paid.date, day),
+                   money_encode(p->paid.amount, amount));
+    POOL_APPEND(&out->pool, out->repayments, &one);
+}
+
+/* Compares all repayments in the court's records with those that the complaint has counted. They
+ * are listed even if some of the loan's records are missing, so that a plaintiff gains nothing by
+ * withholding records. In that case the court's recalculation ignores the extra repayments, and the
+ * judge decides on each. */
+static enum gz_err review_repayment_records(const struct comparison_context *c,
+                                            const struct suit_loan_records  *rows,
+                                            struct repayment_review         *out)
+{
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    struct credited_repayments          held = {0}, cited = {0};
+    struct date                         last;
+    out->completeness = c->loan_records->completeness;
+    if (out->completeness.verdict == CHAIN_NONE) return GZ_OK;
+    const int64_t last_day =
+        input_date_decode(json_member_bytes(c->elements, "interest_until"), &last)
+            ? date_to_days(last)
+            : INT64_MAX;
+    extend_unverified_periods_to_default(c->recalculated_claim, &out->completeness);
+    set_claimed_and_recalculated_sums(c, out);
+    TRY(list_credited_repayments(&rows->delivered_by_bank, &pool, &held, out));
+    TRY(list_credited_repayments(&rows->in_evidence, &pool, &cited, NULL));
+    add_corrected_repayments_to_review(out, &c->loan_records->counted.rows);
+    match_court_and_cited_repayments(&held, &cited, last_day, is_same_repayment_record);
+    match_court_and_cited_repayments(&held, &cited, last_day, has_same_date_and_amount);
+    POOL_EACH(p, held) add_repayment_to_review(c, p, last_day, out);
+    /* Unreadable records are reported only if the loan's sequence of records has no gap. A record
+     * that the bank withheld is unreadable too, but it is already reported as a gap. */
+    out->has_unreadable &= completeness_verdict_has_no_gap(out->completeness.verdict);
+    return pool_check_allocations(&out->pool);
+}
+
+/* --- reporting the outcome of the repayment check --------------------------------------------- */
+
+static enum gz_err write_repayment_check_message(const struct repayment_review *r, struct buf *out)
+{
+    TRY(repayment_review_describe_summary(r, out));
+    if (r->completeness.verdict == CHAIN_NONE)
+        TRY(buf_add_str(out, "；仅依据起诉时的证据核对，无法获知是否另有还款"));
+    if (r->completeness.verdict == CHAIN_CONTRADICTED)
+        TRY(buf_add_str(out, "；原告从备份恢复时丢失过记录的，也会造成矛盾"));
+    if (r->unmatched_n > 0)
+        TRY(buf_addf(out, "；%zu条还款记录的借据号与放款记录不符", r->unmatched_n));
+    if (r->has_unexplained) TRY(buf_add_str(out, "；无法核对起诉状计入了哪些还款"));
+    if (r->completeness.periods_n > 0) {
+        TRY(buf_add_str(out, "；"));
+        TRY(repayment_review_describe_record_gaps(r, out));
+        TRY(buf_add_str(out, "，该期间无法排除遗漏"));
+    }
+    return buf_add_byte(out, 0);
+}
+
+enum gz_err comparison_check_repayments(const struct comparison_context *c,
+                                        const struct suit_loan_records  *rows)
+{
+    DEFER(buf_fini) struct buf message = {0};
+    struct comparison_check    row = {.label = RECORDS_TITLE,
+                                      .json_pointer = "/elements/principal_paid"};
+    TRY(review_repayment_records(c, rows, c->review));
+    TRY(write_repayment_check_message(c->review, &message));
+    row.message = (const char *)message.p;
+    if (recorded_repayments_total(&c->review->repayments, REPAYMENT_OMITTED).n > 0)
+        row.reason = "claims_unclear";
+    if (repayment_review_contradicts_complaint(c->review)) {
+        row.result = COMPARISON_DIFFERS;
+    } else if (c->review->unmatched_n > 0) {
+        row.result = COMPARISON_DOUBTFUL;
+    } else if (loan_records_are_proved_complete(&c->review->completeness) &&
+               !c->review->has_unexplained) {
+        row.result = COMPARISON_MATCHES;
+        row.source_label = "法院自有的链上副本";
+    }
+    return comparison_append_check(c, &row);
+}

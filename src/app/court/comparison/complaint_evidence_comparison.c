@@ -1,0 +1,117 @@
+#include "app/court/comparison/complaint_evidence_comparison.h"
+
+#include <stdio.h>
+
+#include "base/folded_number.h"
+#include "host/json_object_builder.h"
+#include "litigation/lenient_text_compare.h"
+
+enum { WITH_SIZE = 256 };
+
+/* Writes a label for the evidence that a value was compared with, such as "借款合同，证据 4" (loan
+ * contract, exhibit 4). The label says if the evidence was recorded late, because a record proves a
+ * value only from the time of recording. */
+static void write_compared_source_label(const struct comparison_context *c,
+                                        const struct comparison_check *row, char out[WITH_SIZE])
+{
+    (void)snprintf(out, WITH_SIZE, "%s", row->source_label == NULL ? "" : row->source_label);
+    if (row->record == NULL) return;
+    const struct proved_record_source *o = proved_record_source_of(c->evidence, row->record);
+    (void)snprintf(out, WITH_SIZE, "%s%s，证据 %lld%s",
+                   row->source_label == NULL ? json_member_str(o->record, "kind_label")
+                                             : row->source_label,
+                   row->record->corrected_by.n > 0 ? "（有更正）" : "", (long long)o->item_number,
+                   o->is_late ? "，存证明显延迟" : "");
+}
+
+enum gz_err comparison_append_check(const struct comparison_context *c,
+                                    const struct comparison_check   *row)
+{
+    static const char *const result_texts[][3] = {
+        [COMPARISON_UNCHECKED] = {"unchecked", "wait", "未从证据中读取到，未核对"},
+        [COMPARISON_DOUBTFUL] = {"unchecked", "warn", "与证据不一致，需人工审查"},
+        [COMPARISON_DIFFERS] = {"differs", "bad", "与证据不符"},
+        [COMPARISON_MATCHES] = {"matches", "ok", "相符"}};
+    const char *const *word = result_texts[row->result];
+    const bool         matches = row->result == COMPARISON_MATCHES;
+    char               with[WITH_SIZE];
+    write_compared_source_label(c, row, with);
+    assert(!matches || with[0] != 0);
+    json_t *number =
+        row->record == NULL
+            ? NULL
+            : json_integer(proved_record_source_of(c->evidence, row->record)->item_number);
+    json_t *check = JSON_OBJECT_OF(
+        PUT("what", row->label), PUT("result", word[0]), PUT("tone", word[1]),
+        PUT("says", row->message ? row->message : word[2]), PUT("at", row->json_pointer),
+        PUT_IF_ANY("with", json_of_bytes_if_any(bytes_str(with))),
+        PUT_IF_ANY("filed", json_of_bytes_if_any(row->filed)),
+        PUT_IF_ANY("proved", matches ? NULL : json_of_bytes_if_any(row->proved)),
+        PUT_IF_ANY("evidence", number),
+        PUT_IF(row->result == COMPARISON_DIFFERS, "reason", row->reason));
+    return json_append(c->checks, check);
+}
+
+bool comparison_record_is_for_sued_contract(const struct comparison_context *c,
+                                            const struct voucher_record     *r)
+{
+    DEFER(buf_fini) struct buf contract_number = {0}, record_number = {0};
+    const struct bytes number = proved_record_field(c->evidence, c->contract, "contract_no");
+    const struct bytes own = proved_record_field(c->evidence, r, "contract_no");
+    return id_numbers_match(own, number) ||
+           (folded_number_add(number, &contract_number) == GZ_OK &&
+            folded_number_add(own, &record_number) == GZ_OK && contract_number.n > 0 &&
+            bytes_eq(buf_bytes(&contract_number), buf_bytes(&record_number)));
+}
+
+/* Returns the first contract record with the contract number in the complaint; later records only
+ * repeat or supplement it. If none has that number, returns any contract record, so that the number
+ * is reported as different. */
+static const struct voucher_record *find_contract(const struct proved_records *p,
+                                                  struct bytes                 number)
+{
+    for (size_t i = 0; i < p->rows.records_n; i++)
+        if (proved_record_is_unreplaced_with_kind(p, &p->records[i], "loan.contract") &&
+            id_numbers_match(proved_record_field(p, &p->records[i], "contract_no"), number))
+            return &p->records[i];
+    return voucher_find(&p->rows, "loan.contract", 0);
+}
+
+/* Returns whether the evidence has every record that the plaintiff's claim calculation cites. Only
+ * the exhibit that supplied the contract's record is checked: that exhibit is the calculation,
+ * since no other one cites the contract. */
+bool comparison_evidence_has_cited_records(const struct comparison_context *c)
+{
+    return c->contract != NULL &&
+           proved_record_source_of(c->evidence, c->contract)->has_all_cited_records;
+}
+
+void comparison_outcome_fini(struct comparison_outcome *c)
+{
+    json_decref(c->checks);
+    json_decref(c->recalculated_claim);
+    repayment_review_fini(&c->repayment_review);
+}
+
+enum gz_err comparison_run_all_checks(const struct comparison_input *in,
+                                      struct comparison_outcome     *out)
+{
+    const json_t      *elements = json_object_get(in->filing_json, "elements");
+    const struct bytes number = bytes_str(json_member_str(elements, "contract_number"));
+    TRY(json_assign_or_fail_if_null(&out->checks, json_array()));
+    struct comparison_context c = {.filing_json = in->filing_json,
+                                   .elements = elements,
+                                   .evidence = in->evidence,
+                                   .loan_records = in->loan_records,
+                                   .contract = find_contract(in->evidence, number),
+                                   .recalculate = in->recalculate,
+                                   .checks = out->checks,
+                                   .review = &out->repayment_review};
+    TRY(comparison_check_parties(&c));
+    TRY(comparison_check_signers(&c));
+    TRY(comparison_check_notice_delivery(&c));
+    const enum gz_err e = comparison_check_claim_amounts(&c);
+    out->recalculated_claim = c.recalculated_claim;
+    TRY(e);
+    return comparison_check_contract_terms(&c);
+}

@@ -1,0 +1,83 @@
+/* Compares a complaint with the records that the court has verified. A check matches only if both
+ * values were read; an undisclosed value is reported as unchecked. Results have the format of
+ * filing_review_checklist.h, and their labels and messages never name a person. */
+#pragma once
+#include "app/court/comparison/repayment_review.h"
+#include "app/court/records/sued_loan_records.h"
+
+struct comparison_context {
+    const json_t                *filing_json, *elements;
+    const struct proved_records *evidence;
+    const struct loan_records   *loan_records;
+    /* The verified record of the loan contract sued on; NULL if there is none */
+    const struct voucher_record *contract;
+    claim_recalculator           recalculate;
+    /* the claim as the court has recalculated it; NULL if it has not */
+    json_t                      *recalculated_claim;
+    json_t                      *checks;
+    struct repayment_review     *review;
+};
+/* The evidence records that concern the contract and the loan notes being sued on. */
+struct suit_loan_records {
+    struct voucher in_evidence; /* the loan's records that were filed as evidence */
+    /* the records of that contract and those loan notes among all that the bank has delivered; may
+     * be empty */
+    struct voucher delivered_by_bank;
+};
+enum comparison_verdict {
+    COMPARISON_UNCHECKED,
+    COMPARISON_DOUBTFUL, /* unchecked, and flagged for human review */
+    COMPARISON_DIFFERS,
+    COMPARISON_MATCHES
+};
+struct comparison_check {
+    const char                  *label, *json_pointer, *reason;
+    enum comparison_verdict      result;
+    /* the text shown for this check; NULL: the default text for its verdict */
+    const char                  *message;
+    struct bytes                 filed, proved;
+    /* the record that the complaint was compared with; NULL if the source is not a record */
+    const struct voucher_record *record;
+    /* Label of the evidence that the complaint was compared with; NULL: use the record's kind */
+    const char                  *source_label;
+};
+/* Whether the record carries the number of the contract being sued on, ignoring formatting. */
+bool        comparison_record_is_for_sued_contract(const struct comparison_context *c,
+                                                   const struct voucher_record     *r);
+/* Whether the evidence has every record that the plaintiff's calculation cites. */
+bool        comparison_evidence_has_cited_records(const struct comparison_context *c);
+enum gz_err comparison_append_check(const struct comparison_context *c,
+                                    const struct comparison_check   *check);
+
+/* Each of these functions compares one part of the complaint with the evidence, and appends its
+ * results to c->checks. Call them in the order declared. */
+enum gz_err comparison_check_parties(const struct comparison_context *c);
+enum gz_err comparison_check_signers(const struct comparison_context *c);
+enum gz_err comparison_check_notice_delivery(const struct comparison_context *c);
+enum gz_err comparison_check_claim_amounts(struct comparison_context *c);
+enum gz_err comparison_check_contract_terms(const struct comparison_context *c);
+/* Checks whether the complaint has left out recorded repayments, and fills c->review. It runs as
+ * the last step of comparison_check_claim_amounts. */
+enum gz_err comparison_check_repayments(const struct comparison_context *c,
+                                        const struct suit_loan_records  *rows);
+
+struct comparison_input {
+    const json_t                *filing_json;
+    const struct proved_records *evidence; /* the verified records in the filed evidence */
+    const struct loan_records   *loan_records;
+    claim_recalculator           recalculate;
+};
+struct comparison_outcome {
+    json_t                 *checks;
+    /* The claim as the court has recalculated it. It comes from all records of the loan if their
+     * sequence has no gap, and otherwise from the filed evidence. NULL: the records do not
+     * suffice. */
+    json_t                 *recalculated_claim;
+    struct repayment_review repayment_review;
+};
+/* Frees its contents. Use with DEFER. */
+void        comparison_outcome_fini(struct comparison_outcome *c);
+/* Compares every part of the complaint with the verified records. *out starts as {0}, and borrows
+ * nothing. */
+enum gz_err comparison_run_all_checks(const struct comparison_input *in,
+                                      struct comparison_outcome     *out);

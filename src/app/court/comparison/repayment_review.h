@@ -1,0 +1,63 @@
+/* The review of repayment completeness (还款记录完整性): whether a loan's full records agree with
+ * the complaint. The bank, court staff and defendants all read the same texts, which name no
+ * person. */
+#pragma once
+#include <jansson.h>
+
+#include "litigation/loan_chain.h"
+#include "litigation/memory_pool.h"
+#include "litigation/recorded_repayment_merge.h"
+
+#define RECORDS_TITLE "还款记录完整性"
+enum { RECORDS_LISTED_MAX = 400 }; /* the most repayments that the JSON and the reports list */
+
+/* The result of comparing a loan's recorded repayments with the complaint. All zero means that the
+ * plaintiff has not submitted the loan's full records. */
+struct repayment_review {
+    struct loan_records_completeness completeness;
+    /* The recorded repayments on the loan notes being sued on, including those that the complaint
+     * has counted. */
+    struct recorded_repayments       repayments;
+    /* The number of repayments whose loan note number matches no recorded drawdown. */
+    size_t                           unmatched_n;
+    bool has_unreadable; /* true if a repayment's values cannot be read */
+    /* True if, for some repayment, the evidence does not show whether the complaint has counted
+     * it. */
+    bool has_unexplained;
+    /* The days of the repayments that the bank has reversed or corrected, as first recorded. */
+    struct {
+        struct date *all;
+        size_t       n;
+    } altered_days;
+    /* Whether `claimed` and `recalculated` are set. Both are principal plus interest up to the
+     * complaint's cutoff date. The first is from the complaint, the second from all the loan's
+     * records. */
+    bool               is_recalculated;
+    struct money       claimed, recalculated;
+    struct memory_pool pool;
+};
+void repayment_review_fini(struct repayment_review *r); /* Frees its contents. Use with DEFER. */
+
+/* Whether the loan's records contradict the complaint. They do if the completeness check has
+ * failed, or if a repayment is omitted or unreadable. They also do if the plaintiff claims more
+ * than the court recalculated, and the evidence does not show which repayments were counted. */
+bool repayment_review_contradicts_complaint(const struct repayment_review *r);
+
+/* Appends a sentence with the review's result, the total of the repayments that the complaint
+ * omits, and the total of those made after its cutoff date. */
+enum gz_err repayment_review_describe_summary(const struct repayment_review *r, struct buf *out);
+/* Appends the periods for which omitted repayments cannot be ruled out, such as
+ * 2026年8月7日至2026年10月1日（55天）. */
+enum gz_err repayment_review_describe_record_gaps(const struct repayment_review *r,
+                                                  struct buf                    *out);
+/* Appends the report's lines: the summary, each period in which repayments may be missing, and each
+ * repayment that the complaint does not count. */
+enum gz_err repayment_review_describe_in_full(const struct repayment_review *r, struct buf *out);
+/* Appends one line for each question that the loan's records cannot settle. */
+enum gz_err repayment_review_describe_doubts(const struct repayment_review *r, struct buf *out);
+
+/* Encodes the review as JSON (schema Records in data/api/court.openapi.json);
+ * recorded_repayment_json encodes a single repayment. Both return a new reference, or NULL if out
+ * of memory. */
+json_t *repayment_review_json(const struct repayment_review *r);
+json_t *recorded_repayment_json(const struct recorded_repayment *r);

@@ -1,0 +1,30 @@
+/* Keeps the review of the loan's records (the field `records` of a suit's status) up to date. If
+ * the result or the listed repayments change, a docket entry `records` with a report is added. A
+ * mere change in the number of records adds no entry. */
+#pragma once
+#include "app/court/court_platform_context.h"
+
+#define RECORDS_REPORT_SLOT "records_report"
+
+/* Reviews the loan's records against the suit now, in its own transaction. Does nothing if the
+ * plaintiff has not submitted the loan's full records. GZ_BUSY: the suit kept changing
+ * meanwhile. */
+enum gz_err repayment_review_update_suit(const struct court *c, struct db *db, int64_t suit_id);
+
+/* The progress of the background job that repeats each suit's repayment review. A review becomes
+ * outdated when a defendant submits an evidence certificate, the complaint is amended, a day
+ * passes, or a record on the chain is corrected. Initialise with {0}. */
+struct repayment_review_cursor {
+    uint64_t change_position; /* suits changed up to this position in the change feed are done */
+    /* The ID of the last suit handled in the current sweep over all reviewed suits */
+    int64_t  last_swept_suit_id;
+    /* The day on which the current sweep over all suits began. corrections_n counts the correction
+     * records that were on the chain at that time. */
+    int64_t  sweep_day;
+    size_t   corrections_n;
+    bool     is_sweeping;
+};
+/* Takes the next suit and reviews its loan records again if necessary. GZ_MISSING: no suit is left
+ * for now. */
+enum gz_err repayment_review_update_next(const struct court *c, struct db *db,
+                                         struct repayment_review_cursor *f);

@@ -1,0 +1,53 @@
+/* The shared state that the court platform's operations need: keys, rules, caches and callbacks.
+ * The caller owns everything in it and keeps it alive while they run. */
+#pragma once
+#include <jansson.h>
+
+#include "app/bank.h"
+#include "app/court/court_filing_rules.h"
+#include "host/key_wrap.h"
+#include "store/db/db.h"
+
+/* claim_recalculator calculates the claim from a loan's records up to the cutoff date. The bank's
+ * own calculation is passed in from another module, so that only one implementation exists. */
+struct voucher;
+typedef enum gz_err (*claim_recalculator)(const struct voucher *records, struct date cutoff,
+                                          json_t *costs, json_t **answer);
+
+struct filing_list_index;
+struct filing_text_cache;
+struct court {
+    /* What the court needs to record its own evidence on the chain: its organisation, keys, vaults
+     * and copy of the log. */
+    const struct bank        *records;
+    const struct court_rules *rules;
+    const json_t             *directory; /* the directory of courts (document/paper_head.h) */
+    const char               *folder;    /* the directory for partly uploaded files */
+    /* How many batches of received filings are committed but not yet synced to disk. */
+    _Atomic int              *batches;
+    /* Cache of texts derived from filings, such as the rows of the staff's lists */
+    struct filing_text_cache *kept;
+    struct filing_list_index *index; /* in-memory index of the staff's lists */
+    claim_recalculator        recalculate;
+    /* The private key that decrypts evidence which a defendant stored in the bank's app before the
+     * suit. May be NULL. */
+    const struct unwrap_key  *seal_secret;
+    /* The public half of seal_secret, with which a defendant's stored evidence is encrypted for the
+     * court. */
+    struct key                seal_key;
+    /* Whether files can be uploaded to the courts' case system (its mapping file sets
+     * `file_path`). */
+    bool                      sends_files;
+    void                     *ctx;
+    /* Called when a new record is ready to be published on the chain */
+    void (*recorded)(void *ctx);
+    void (*changed)(void *ctx); /* called when a filing has changed */
+};
+
+/* Makes committed filings durable; call it before reporting anything about a filing. To save time,
+ * it syncs the database to disk only while a batch of filings is unsynced. Other unsynced commits,
+ * such as request nonces, are frequent and need no sync. */
+static inline enum gz_err court_sync_filings_to_disk(const struct court *c, struct db *db)
+{
+    return *c->batches > 0 ? db_sync(db) : db_await_follower(db);
+}

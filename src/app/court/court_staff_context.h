@@ -1,0 +1,83 @@
+/* The context of a logged-in clerk or judge: the account, and which filings it may access. Staff
+ * work on their own court's filings, and may read the cases that a lower court has sent up on
+ * appeal. */
+#pragma once
+#include <jansson.h>
+
+#include "app/court/court_platform_context.h"
+#include "litigation/case/court_case_progress.h"
+#include "store/court/filing_row.h"
+#include "store/people/user_account.h"
+
+enum { DESK_REASONS_MAX = 32, DESK_TEXT_MAX = 2000, DESK_DAYS_MAX = 90 };
+
+struct court_filer;
+struct court_staff_context {
+    const struct court *court;
+    struct db          *db;
+    struct account      user;
+    struct permission_request
+        permit; /* the permission check for the requested action, limited to the user's court */
+    struct time               now;
+    /* A filer whose decryption key is already loaded, which speeds up long lists. May be NULL. */
+    const struct court_filer *filer;
+};
+struct staff_action_request {
+    const char  *action; /* accept, supplement, return, transfer, refuse, withdraw, … */
+    /* The filing's reference, or ORGANISATION/REFERENCE if several filers use it. */
+    struct bytes reference;
+    /* The number of entries in `reasons`, which are codes for why the filer must supply more
+     * material. */
+    size_t       reasons_n;
+    struct bytes reasons[DESK_REASONS_MAX];
+    int supplement_days;        /* days that the filer gets to supply missing material; 0 means 7 */
+    struct bytes  text;         /* the staff member's remark or reason; may be empty */
+    struct bytes  target_court; /* for a transfer: the receiving court */
+    struct bytes  pdf;          /* a PDF: the judge's ruling, or the clerk's notice */
+    uint64_t      version;      /* the filing version that the user saw; 0: any version */
+    /* ID of a docket entry that was lost in a database restore (docket_recovery_after_restore.h);
+     * 0: the first one that this user may enter again. */
+    int64_t       entry_id;
+    /* For `accept` after a database restore: the number of the case that the case system already
+     * has for this suit, or "new" if it has none. */
+    struct bytes  case_number;
+    /* The action `correct` takes exactly one of three inputs: `changes` ({JSON pointer: new text},
+     * see clerk_case_corrections.h), a new `target_court`, or `is_for_judge`, which asks a judge
+     * whether the suit should have been accepted. */
+    const json_t *changes;
+    bool          is_for_judge;
+    /* True if a corrected identity number only fixes a typo, so the defendant stays the same */
+    bool          is_same_person;
+    /* For the action `docket`: the fields that the user typed (manual_docket_entry.h). */
+    const json_t *docket_fields;
+    /* For the action `docket`: true if the user's form has a field for justifying an unusual
+     * decision. */
+    bool          can_give_reason;
+    bool          text_has_no_names; /* the program wrote `text`, so no names need masking */
+};
+
+/* Finds a filing by its reference and checks the user's access, so every request that names a
+ * filing must use this function. GZ_MISSING: this court has no such filing. GZ_CONFLICT: several
+ * filers use the reference. GZ_DENIED: the user's court only hears the appeal, and the requested
+ * action is more than reading. */
+enum gz_err staff_find_accessible_filing(const struct court_staff_context *d,
+                                         struct bytes reference, struct filing_row *out,
+                                         struct buf *why);
+/* Finds a filing like staff_find_accessible_filing, in order to add a docket entry with this code.
+ * The court that hears the appeal is admitted only for the codes that it may enter. */
+enum gz_err staff_find_filing_for_docket_entry(const struct court_staff_context *d,
+                                               struct bytes reference, enum docket_entry_code code,
+                                               struct filing_row *out, struct buf *why);
+/* Whether the user's court hears the appeals from `court`; staff_court_is_appeal_court_for asks the
+ * same about a filing's court. Being the appellate court gives no access by itself. */
+bool        staff_court_hears_appeals_from(const struct court_staff_context *d, struct bytes court);
+bool        staff_court_is_appeal_court_for(const struct court_staff_context *d,
+                                            const struct filing_row          *f);
+/* Returns the docket codes, as a bit set, that the user's court may enter in a suit to which it has
+ * access. */
+uint64_t    staff_allowed_docket_codes(const struct court_staff_context *d,
+                                       const struct filing_row          *suit,
+                                       const struct court_case_progress *progress);
+/* Decrypts the filing's JSON as it was submitted. *out is a new reference. */
+enum gz_err staff_decrypt_filing_json(const struct court_staff_context *d,
+                                      const struct filing_row *f, json_t **out);

@@ -1,0 +1,34 @@
+/* The next steps in a case, for the judges' and clerks' lists. */
+#pragma once
+#include "app/court/filing/decoded_suit.h"
+
+enum next_step_kind {
+    NEXT_JUDGE, /* the judge has to decide */
+    NEXT_CLERK, /* the clerk has to act */
+    NEXT_HEARING,
+    NEXT_WAITING, /* the court is waiting for a party or another outside body */
+};
+struct next_step {
+    enum next_step_kind kind;
+    const char         *text;               /* the case's next step as a sentence for display */
+    struct date         on;                 /* the step's date; year 0 if it has none */
+    char                at[sizeof "09:30"]; /* the time of a hearing; otherwise empty */
+};
+/* The pending steps of one case. An empty list means that the case is finished. */
+struct next_steps {
+    struct next_step  *all;
+    size_t             n;
+    struct memory_pool pool;
+};
+/* Frees its contents. Use with DEFER. */
+void                               next_steps_fini(struct next_steps *s);
+/* Appends a step whose text is formatted as by printf. A failed allocation is flagged in s->pool,
+ * which the caller checks. */
+[[gnu::format(printf, 4, 5)]] void next_steps_add(struct next_steps *s, enum next_step_kind kind,
+                                                  struct date on, const char *format, ...);
+/* Lists what has to happen next in the case, and who has to act. *out starts as {0}. */
+enum gz_err case_next_steps_list(const struct decoded_suit *c, struct next_steps *out);
+/* Returns a case's next step as a new JSON object for a list of cases. It has "group" (the list's
+ * section) and "next" (the step's text), and may have "whose" (judge or clerk), "on" (date) and
+ * "at" (time). */
+json_t     *next_step_json(const struct next_step *s);

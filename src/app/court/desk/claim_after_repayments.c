@@ -1,0 +1,46 @@
+#include "app/court/desk/claim_after_repayments.h"
+
+#include "app/court/desk/judgment_award_calculation.h"
+#include "store/court/loan_evidence_batch.h"
+
+static enum gz_err deduct_recorded_repayments(const struct case_award *a, int32_t last_day,
+                                              struct remaining_claim *out)
+{
+    DEFER(recalculated_claim_fini) struct recalculated_claim rest = {0};
+    struct judge_findings_of_fact                            facts = {0};
+    size_t                                                   n = 0;
+    POOL_EACH(r, a->compared.repayment_review.repayments) {
+        struct repayment_total *total = &out->totals[r->relation];
+        if (r->relation == REPAYMENT_IN_COMPLAINT || r->ruling == REPAYMENT_DECLINED ||
+            (last_day != 0 && date_to_days(r->paid.date) > last_day))
+            continue;
+        TRY(money_add(total->amount, r->paid.amount, &total->amount));
+        total->n++;
+        if (++n <= FOUND_REPAYMENTS_MAX && r->ruling != REPAYMENT_COUNTED)
+            facts.repayments[facts.repayments_n++] = r->paid;
+    }
+    if (n == 0 || n > FOUND_REPAYMENTS_MAX || a->calculation_input.n == 0) return GZ_OK;
+    TRY(claim_recalculate_with_findings(buf_bytes(&a->calculation_input), &a->claim.claimed, &facts,
+                                        &rest));
+    /* The repayments are not deducted if part of the principal is not due yet. The recalculated
+     * claim would omit that part, although it is still owed and the parties may include it in a
+     * settlement. */
+    out->is_deducted = rest.obstacle == OBSTACLE_NONE && rest.not_due.principal == 0;
+    out->remaining_amounts = rest.awarded;
+    out->counted_until = rest.counted_until;
+    return GZ_OK;
+}
+
+enum gz_err remaining_claim_calculate(const struct decoded_suit *c, int32_t last_day,
+                                      struct remaining_claim *out)
+{
+    DEFER(dispute_fini) struct case_dispute  contest = {0};
+    DEFER(case_award_fini) struct case_award award = {0};
+    *out = (struct remaining_claim){0};
+    const enum gz_err e = loan_completeness_check_get(c->desk->db, c->suit->id,
+                                                      &(struct loan_records_completeness_check){0});
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    TRY(dispute_load(&contest, c->desk, c->suit->id));
+    TRY(case_award_calculate(&contest, &award));
+    return deduct_recorded_repayments(&award, last_day, out);
+}

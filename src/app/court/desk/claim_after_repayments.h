@@ -1,0 +1,21 @@
+/* Calculates what remains of a claim after the repayments that the loan's records show but the
+ * complaint does not count. A mediation starts from this amount. The judge's findings are ignored,
+ * except that a repayment which he has declined is not deducted. */
+#pragma once
+#include "app/court/filing/decoded_suit.h"
+#include "litigation/recorded_repayment_merge.h"
+
+struct remaining_claim {
+    /* Totals of the repayments, indexed by kind: omitted from the complaint, or made after it. */
+    struct repayment_total     totals[REPAYMENT_LATER + 1];
+    /* Whether repayments were deducted from the claim. False if there are none to deduct, or if the
+     * remainder cannot be calculated. */
+    bool                       is_deducted;
+    struct claim_payment_split remaining_amounts;
+    struct date                counted_until;
+};
+/* Deducts from the claim the recorded repayments up to `last_day` (in days since 1970), or all of
+ * them if it is 0. Costs only one query if the plaintiff has not submitted the loan's full
+ * records. */
+enum gz_err remaining_claim_calculate(const struct decoded_suit *c, int32_t last_day,
+                                      struct remaining_claim *out);

@@ -1,0 +1,55 @@
+/* The parts that the drafts of a judgment and of a mediation statement (调解书) share: the court,
+ * the parties with their agents, the procedure and the signatures. data/forms/decision-texts.txt
+ * has their wording and lists their names. */
+#pragma once
+#include "app/court/party/case_with_defendants.h"
+#include "litigation/court_document_rows.h"
+#include "litigation/suit_field_schema.h"
+#include "litigation/suit_data_model.h"
+
+struct decision_draft {
+    const char *template_name; /* the template's name, such as "forms/judgment" */
+    const struct suit_object_schema *schema;
+    /* The values specific to this template, laid out as `schema` describes. */
+    const void                      *facts;
+    const struct paper *interest_table; /* an interest calculation table to append, or NULL */
+};
+/* Fills in the template and appends the draft as DOCX. The template may also use the complaint's
+ * fields (data/forms/filed.txt). GZ_MALFORMED: the template has an error, and the log says
+ * where. */
+enum gz_err decision_draft_write_docx(const struct case_with_defendants *c,
+                                      const struct decision_draft *draft, struct buf *out);
+
+/* Declares a struct member as a value that a draft's template can use under the member's name.
+ * Unlike a complaint's values, it has no source in the evidence to cite. */
+#define DRAFT_FACT(struct_, type_, name_, ...)                                                     \
+    {                                                                                              \
+        .name = #name_, .type = FACT_##type_, .offset = offsetof(struct struct_, name_),           \
+        .from = "", __VA_ARGS__                                                                    \
+    }
+#define DRAFT_GROUP(struct_, facts_)                                                               \
+    {                                                                                              \
+        .size = sizeof(struct struct_), .facts = (facts_), .facts_n = COUNT_OF(facts_)             \
+    }
+/* Appends a copy of *item to a list that a template iterates over (FACT_LIST). */
+#define DRAFT_APPEND(pool, list, item)                                                             \
+    ((list).first = pool_list_append((pool), (void *)(uintptr_t)(list).first, &(list).n, (item),   \
+                                     sizeof *(item)))
+
+/* Copies untrusted text into the pool as a single line for a draft. Invisible characters are left
+ * out. */
+struct bytes draft_sanitise_line(struct memory_pool *pool, const char *text);
+/* Copies untrusted text into the pool for a draft, keeping its line breaks. Adds a full stop unless
+ * the text already ends a sentence. */
+struct bytes draft_sanitise_sentences(struct memory_pool *pool, const char *text);
+struct bytes draft_concatenate_texts(struct memory_pool *pool, struct bytes first,
+                                     struct bytes second);
+/* Returns the role and name of the party at this position as a draft prints them, such as
+ * 被告李娜. */
+struct bytes draft_party_label(struct memory_pool *pool, const struct case_with_defendants *c,
+                               int position);
+
+/* Returns the party's attendance at the last hearing. RESULT_ABSENT means that staff have not
+ * entered it yet, not that the party was absent. */
+enum docket_entry_outcome draft_party_attendance(const struct case_with_defendants *c,
+                                                 int                                position);

@@ -1,0 +1,240 @@
+#include "app/court/desk/defendant_liability.h"
+
+#include <stdlib.h>
+
+#include "app/court/money_amount_in_text.h"
+#include "base/beijing.h"
+#include "host/json_type_conversions.h"
+#include "litigation/lenient_text_compare.h"
+#include "litigation/working_day_calendar.h"
+
+enum {
+    STATUTORY_MONTHS = 6 /* the statutory guarantee period: LAW 民法典#692 */,
+    MONTHS_A_YEAR = 12,
+    PERIOD_MONTHS_MAX = 1200
+};
+
+static bool consume_prefix(const char **text, const char *prefix)
+{
+    if (strncmp(*text, prefix, strlen(prefix)) != 0) return false;
+    *text += strlen(prefix);
+    return true;
+}
+
+bool defendant_has_role(const struct case_dispute *c, const struct case_defendant *d,
+                        const char *role)
+{
+    const struct filed_suit_defendant_view suit =
+        case_data_for_defence_form(&c->court_case, d->position);
+    return strcmp(filed_suit_defendant_role(&suit), role) == 0;
+}
+
+/* --- reading the liability that the complaint claims against a defendant ---------------------- */
+
+/* The complaint has no field for a guarantor's maximum liability, so the amount is read from the
+ * text of the guarantee's terms, such as 最高债权额500,000.00元. */
+static void read_guarantee_limit(const char *terms, struct award_defendant *out)
+{
+    const char  *principal = strstr(terms, "本金"), *from = NULL;
+    struct money limit;
+    for (const char *at = terms; (at = strstr(at, "最高")) != NULL; at++) from = at;
+    if (from == NULL) return;
+    const char *end = from;
+    out->has_unread_limit = !parse_next_amount_in_text(&end, &limit);
+    if (out->has_unread_limit) return;
+    out->limit = money_fen(limit);
+    out->is_principal_limit = principal != NULL && principal < end;
+}
+
+/* Recognises a guarantor's heir by the complaint's wording
+ * 被告某某（在所得某某遗产实际价值范围内）, meaning "up to the value of the inherited estate". */
+static bool is_guarantors_heir(const json_t *elements, const char *name)
+{
+    const char *claim = json_member_str(elements, "security_claim");
+    for (const char *at = claim; name[0] != 0 && (at = strstr(at, name)) != NULL;) {
+        at += strlen(name);
+        if (consume_prefix(&at, "（在所得")) return true;
+    }
+    return false;
+}
+
+/* Whether the words occur in the complaint's first claim, which is the claim for the principal. */
+static bool is_text_in_principal_claim(const json_t *elements, const char *text)
+{
+    const char *claims = json_member_str(elements, "claims_text");
+    const char *at = strstr(claims, text);
+    return at != NULL && at < claims + strcspn(claims, "\n");
+}
+
+static enum liability find_guarantee_mode(const struct filed_suit_defendant_view *suit)
+{
+    const char *mode = filed_suit_guarantee_field(suit, "guarantee_mode");
+    if (strstr(mode, "连带") != NULL) return LIABLE_JOINT;
+    return strstr(mode, "一般") != NULL ? LIABLE_GENERAL : LIABLE_UNNAMED;
+}
+
+struct award_defendant defendant_claimed_liability(const struct case_dispute   *c,
+                                                   const struct case_defendant *d)
+{
+    const json_t                          *elements = c->court_case.decoded.filing.elements;
+    const struct filed_suit_defendant_view suit =
+        case_data_for_defence_form(&c->court_case, d->position);
+    const struct defendant_collateral_summary collateral = filed_suit_defendant_collateral(&suit);
+    struct award_defendant                    out = {.party_number = d->position,
+                                                     .has_collateral = collateral.assets_n > 0};
+    if (defendant_has_role(c, d, "borrower")) {
+        out.claimed_liability = LIABLE_DEBTOR;
+    } else if (defendant_has_role(c, d, "guarantor")) {
+        out.is_heir = is_guarantors_heir(elements, d->name);
+        out.claimed_liability = out.is_heir ? LIABLE_COLLATERAL : find_guarantee_mode(&suit);
+        read_guarantee_limit(filed_suit_guarantee_field(&suit, "guarantee_content"), &out);
+    } else if (is_text_in_principal_claim(elements, "遗产") &&
+               (!out.has_collateral || is_text_in_principal_claim(elements, d->name))) {
+        out.is_heir = true;
+        out.claimed_liability = LIABLE_COLLATERAL;
+    } else if (out.has_collateral) {
+        out.claimed_liability = LIABLE_COLLATERAL;
+        out.limit = collateral.secured_limit_fen;
+    }
+    return out;
+}
+
+struct award_defendant defendant_liability_with_finding(const struct case_dispute   *c,
+                                                        const struct case_defendant *d,
+                                                        enum liability               found)
+{
+    const struct filed_suit_defendant_view suit =
+        case_data_for_defence_form(&c->court_case, d->position);
+    struct award_defendant out = defendant_claimed_liability(c, d);
+    out.found_liability = found;
+    if (found != LIABLE_COLLATERAL || award_party_is_liable_as_heir(&out)) return out;
+    out.limit = filed_suit_defendant_collateral(&suit).secured_limit_fen;
+    out.is_principal_limit = out.has_unread_limit = false;
+    return out;
+}
+
+/* --- checking whether the bank acted within the guarantee period ------------------------------ */
+
+/* Parses a number in Arabic or Chinese numerals (24, 两, 十八, 一百二十) and advances *text past
+ * it. Returns 0 if the text does not begin with a number. */
+static long consume_number(const char **text)
+{
+    static const char *const digits[] = {"零", "一", "二", "三", "四",
+                                         "五", "六", "七", "八", "九"};
+    char                    *end = NULL;
+    long                     sum = strtol(*text, &end, 10), digit = 0;
+    if (end != *text) {
+        *text = end;
+        return sum;
+    }
+    for (const char *before = NULL; before != *text;) {
+        before = *text;
+        digit = consume_prefix(text, "两") ? 2 : 0;
+        for (long i = 0; i < (long)COUNT_OF(digits) && digit == 0; i++)
+            if (consume_prefix(text, digits[i])) digit = i;
+        if (consume_prefix(text, "百")) sum += 100 * digit;
+        else if (consume_prefix(text, "十")) sum += 10 * (digit == 0 ? 1 : digit);
+        else sum += digit;
+    }
+    return sum;
+}
+
+/* Reads the length of the guarantee period from the guarantee's terms. They say either
+ * 保证期间未约定 (none agreed) or, for example, 保证期间为主债务履行期限届满之日起三年 (three years
+ * from maturity). */
+static void read_guarantee_months(struct guarantee_period *p)
+{
+    const char *period = strstr(p->terms, "保证期间");
+    if (period == NULL) return;
+    const char *length = strstr(period, "届满之日起");
+    p->is_statutory = consume_prefix(&period, "保证期间未约定");
+    if (p->is_statutory) p->months = STATUTORY_MONTHS;
+    if (length == NULL) return;
+    length += strlen("届满之日起");
+    const long n = consume_number(&length);
+    if (n <= 0 || n > PERIOD_MONTHS_MAX) return;
+    if (consume_prefix(&length, "年")) p->months = (int)n * MONTHS_A_YEAR;
+    else if (consume_prefix(&length, "个月")) p->months = (int)n;
+}
+
+/* Whether the bank's notice was addressed to this defendant. If the notice has no identity number,
+ * it is matched by name, but only if no other defendant has the same name. */
+static bool is_notice_to_defendant(const struct case_dispute *c, const struct proved_records *p,
+                                   const struct voucher_record *notice,
+                                   const struct case_defendant *d)
+{
+    const struct bytes number = proved_record_field(p, notice, "party.id_number");
+    const struct bytes name = proved_record_field(p, notice, "party.name");
+    if (number.n > 0) return id_numbers_match(number, bytes_str(d->id_number));
+    for (size_t i = 0; i < c->court_case.defendants_n; i++)
+        if (&c->court_case.defendants[i] != d &&
+            strcmp(c->court_case.defendants[i].name, d->name) == 0)
+            return false;
+    return name.n > 0 && texts_compare_leniently(name, bytes_str(d->name)) != TEXTS_DIFFER;
+}
+
+static bool find_notice_delivery_day(const struct proved_records *p,
+                                     const struct voucher_record *notice, struct date *out)
+{
+    const struct bytes delivery = proved_record_field(p, notice, "delivery");
+    const struct bytes moment = proved_record_field(p, notice, "delivered_at");
+    struct time        at;
+    if (!bytes_eq(delivery, BYTES_LIT("已送达")) && !bytes_eq(delivery, BYTES_LIT("已签收")))
+        return false;
+    if (time_decode(moment, &at) != GZ_OK)
+        return date_decode(moment.n > 0 ? moment : proved_record_field(p, notice, "delivered_on"),
+                           out) == GZ_OK;
+    *out = date_in_beijing(at);
+    return true;
+}
+
+static bool is_within_guarantee_period(const struct guarantee_period *p, struct date day)
+{
+    return p->until.year != 0 && day.year != 0 && date_to_days(day) >= date_to_days(p->from) &&
+           date_to_days(day) <= date_to_days(p->until);
+}
+
+static bool should_replace_demand_date(const struct guarantee_period *p, struct date day)
+{
+    if (p->demanded_on.year == 0) return true;
+    if (is_within_guarantee_period(p, day) != is_within_guarantee_period(p, p->demanded_on))
+        return is_within_guarantee_period(p, day);
+    return is_within_guarantee_period(p, day) == (date_to_days(day) < date_to_days(p->demanded_on));
+}
+
+/* LAW 民法典#693: a demand for payment within the guarantee period keeps only a joint guarantor
+ * liable. To keep a general guarantor liable, the bank must sue the borrower within the period. */
+struct guarantee_period guarantee_period_check_expiry(const struct case_dispute     *c,
+                                                      const struct dispute_evidence *e,
+                                                      const struct case_defendant   *d,
+                                                      struct date                    all_due_on)
+{
+    const struct proved_records           *p = &e->proved;
+    const struct court_status             *status = &c->court_case.decoded.status;
+    const struct filed_suit_defendant_view suit =
+        case_data_for_defence_form(&c->court_case, d->position);
+    const bool                 is_general = find_guarantee_mode(&suit) != LIABLE_JOINT;
+    const struct docket_entry *joined =
+        docket_find_last_entry(&status->progress.docket, DOCKET_BIT(JOINED), d->position);
+    struct guarantee_period out = {.terms = filed_suit_guarantee_field(&suit, "guarantee_content"),
+                                   .from = all_due_on,
+                                   .sued_on = joined == NULL || is_general
+                                                  ? status->received_on
+                                                  : docket_entry_event_date(joined)};
+    read_guarantee_months(&out);
+    if (out.months > 0 && out.from.year != 0)
+        out.until =
+            first_working_day_on_or_after(date_plus_months(out.from, (uint64_t)out.months)).date;
+    for (const struct voucher_record *r = p->records; r < p->records + p->rows.records_n; r++) {
+        struct date day;
+        if (!proved_record_is_unreplaced_with_kind(p, r, "loan.notice") ||
+            !is_notice_to_defendant(c, p, r, d) || !find_notice_delivery_day(p, r, &day) ||
+            !should_replace_demand_date(&out, day))
+            continue;
+        out.demanded_on = day;
+        out.demand_evidence_number = proved_record_source_of(p, r)->item_number;
+    }
+    out.is_missed = out.until.year != 0 && date_to_days(out.sued_on) > date_to_days(out.until) &&
+                    (is_general || !is_within_guarantee_period(&out, out.demanded_on));
+    return out;
+}

@@ -1,0 +1,42 @@
+/* What the complaint asks of one defendant, and what a judge must examine about a guarantor. */
+#pragma once
+#include "app/court/desk/dispute_evidence.h"
+#include "litigation/judged/judgment_award.h"
+
+/* Whether the complaint sues the defendant in this role: "borrower", "guarantor", "owner" (of
+ * collateral) or "other". */
+bool defendant_has_role(const struct case_dispute *c, const struct case_defendant *d,
+                        const char *role);
+/* Returns the liability that the complaint claims against the defendant, with its limit. The member
+ * `found`, the judge's finding, is left unset. */
+struct award_defendant defendant_claimed_liability(const struct case_dispute   *c,
+                                                   const struct case_defendant *d);
+/* Returns the claimed liability together with the liability that the judge has found. A guarantor
+ * who is found liable only with his collateral gets that collateral's limit. */
+struct award_defendant defendant_liability_with_finding(const struct case_dispute   *c,
+                                                        const struct case_defendant *d,
+                                                        enum liability               found);
+
+/* A guarantor's guarantee period, and whether the bank acted within it. A date with the year 0 is
+ * unknown. */
+struct guarantee_period {
+    const char *terms; /* the complaint's text on this guarantee, or "" */
+    /* The guarantee period in months; 0 if the guarantee's terms could not be parsed */
+    int         months;
+    /* True if no guarantee period was agreed, so the statutory one applies */
+    bool        is_statutory;
+    struct date from, until;
+    /* The day of the first demand for payment that reached the guarantor within the guarantee
+     * period, or else of the last demand. */
+    struct date demanded_on;
+    int64_t demand_evidence_number; /* the number of the item of evidence that shows the demand */
+    struct date sued_on;
+    /* True if the guarantee period is known and the plaintiff did not act before it ended */
+    bool        is_missed;
+};
+/* LAW 担保解释#34: the court examines the guarantee period of its own motion. `all_due_on`, the day
+ * on which the whole loan fell due, may be unknown (year 0). */
+struct guarantee_period guarantee_period_check_expiry(const struct case_dispute     *c,
+                                                      const struct dispute_evidence *e,
+                                                      const struct case_defendant   *d,
+                                                      struct date                    all_due_on);

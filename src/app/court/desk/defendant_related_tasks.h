@@ -1,0 +1,27 @@
+/* Lists the staff's tasks that concern defendants (staff_tasks_for_defendants.h). Each suit's rows
+ * are cached (filing_text_cache.h), so a list opens only the suits that have changed. */
+#pragma once
+#include "app/court/court_staff_context.h"
+#include "store/court/filing_list_index.h"
+
+/* The three lists of staff tasks that concern defendants. The schemas of their rows are in
+ * data/api/pages/court/. */
+enum defendant_task_category {
+    TASK_LIST_SERVICES,  /* complaints to serve (schema ForwardRow) */
+    TASK_LIST_DOCUMENTS, /* documents to forward, agents to approve (schema ForwardRow) */
+    /* Defendants' requests that a judge must decide (group "decide" of the schema Cases). */
+    TASK_LIST_RULINGS,
+};
+/* Sets *out to a new {"total", "rows"} for the user's court, with at most `max` rows, the earliest
+ * deadline first. */
+enum gz_err defendant_tasks_list(const struct court_staff_context *d,
+                                 enum defendant_task_category list, size_t max, json_t **out);
+/* Builds and caches in advance the task rows that concern an accepted suit's defendants. */
+enum gz_err defendant_tasks_precache(const struct court_staff_context *d,
+                                     const struct filing_list_row     *r);
+
+typedef enum gz_err (*overdue_work_visitor)(void *ctx, int64_t suit_id,
+                                            enum defendant_task_category list, int64_t due_day);
+/* Visits each suit of a court in which work is overdue, with its earliest deadline. */
+enum gz_err defendant_tasks_visit_overdue(const struct court_staff_context *d, struct bytes court,
+                                          overdue_work_visitor visit, void *ctx);

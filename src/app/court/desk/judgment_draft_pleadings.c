@@ -1,0 +1,224 @@
+#include "app/court/desk/judgment_draft_pleadings.h"
+
+#include "host/json_type_conversions.h"
+#include "litigation/case/hearing_attendance.h"
+
+struct drafted_answer {
+    struct bytes who, remarks;
+    bool         is_typed;  /* the defendant answered each allegation in the structured form */
+    bool         is_unread; /* an answer exists, but the platform cannot read its content */
+    bool         is_present, is_outdated;
+    /* The parts of a defendant's answer, each a list of struct draft_list_item: objections, claimed
+     * repayments, admissions, challenges to evidence, and his own exhibits. */
+    struct suit_struct_array objections, paid, admitted, disputes, exhibits;
+};
+
+#define ITEM(...) DRAFT_FACT(draft_list_item, __VA_ARGS__)
+static const struct suit_field_schema item_facts[] = {
+    ITEM(TEXT, what), ITEM(TEXT, text), ITEM(DATE, on), ITEM(MONEY, amount), ITEM(NUMBER, number)};
+const struct suit_object_schema draft_list_item_group = DRAFT_GROUP(draft_list_item, item_facts);
+
+#define ANSWER(...) DRAFT_FACT(drafted_answer, __VA_ARGS__)
+static const struct suit_field_schema answer_facts[] = {
+    ANSWER(TEXT, who),
+    ANSWER(TEXT, remarks),
+    ANSWER(TRUTH, is_typed),
+    ANSWER(TRUTH, is_unread),
+    ANSWER(TRUTH, is_present),
+    ANSWER(TRUTH, is_outdated),
+    ANSWER(LIST, objections, .group = &draft_list_item_group),
+    ANSWER(LIST, paid, .group = &draft_list_item_group),
+    ANSWER(LIST, admitted, .group = &draft_list_item_group),
+    ANSWER(LIST, disputes, .group = &draft_list_item_group),
+    ANSWER(LIST, exhibits, .group = &draft_list_item_group),
+};
+static const struct suit_object_schema answer_group = DRAFT_GROUP(drafted_answer, answer_facts);
+
+#define PLEADED(...) DRAFT_FACT(judgment_pleadings, __VA_ARGS__)
+static const struct suit_field_schema pleading_facts[] = {
+    PLEADED(DATE, hearing_on),
+    PLEADED(TRUTH, is_amended),
+    PLEADED(LIST, absent, .group = &draft_list_item_group),
+    PLEADED(LIST, published, .group = &draft_list_item_group),
+    PLEADED(TRUTH, has_default),
+    PLEADED(TEXT, claims),
+    PLEADED(TEXT, story),
+    PLEADED(LIST, answers, .group = &answer_group),
+    PLEADED(LIST, exhibits, .group = &draft_list_item_group),
+    PLEADED(NUMBER, verified_n),
+    PLEADED(LIST, late, .group = &draft_list_item_group),
+    PLEADED(LIST, unverified, .group = &draft_list_item_group),
+    PLEADED(TEXT, records),
+    PLEADED(TEXT, uncovered),
+};
+const struct suit_object_schema judgment_pleadings_group =
+    DRAFT_GROUP(judgment_pleadings, pleading_facts);
+
+static void append_draft_list_item(struct memory_pool *pool, struct suit_struct_array *list,
+                                   struct draft_list_item item)
+{
+    DRAFT_APPEND(pool, *list, &item);
+}
+
+/* --- adding the hearing's date and the absent parties to the draft judgment ------------------- */
+
+static void add_hearing_to_draft(const struct case_with_defendants *c, struct memory_pool *pool,
+                                 struct judgment_pleadings *out)
+{
+    const struct court_case_progress *progress = &c->decoded.status.progress;
+    const struct docket_entry        *hearing = docket_find_last_dated_hearing(&progress->docket);
+    if (hearing == NULL) return;
+    out->hearing_on = hearing->occurs_on;
+    POOL_EACH(p, c->decoded.filing.parties) {
+        if (!court_case_has_party(progress, p->position) ||
+            draft_party_attendance(c, p->position) != RESULT_NOT_PRESENT)
+            continue;
+        const struct summons_service summons =
+            hearing_find_summons_service(&progress->docket, hearing, p->position);
+        append_draft_list_item(
+            pool, summons.method == SERVICE_PUBLICATION ? &out->published : &out->absent,
+            (struct draft_list_item){.what = draft_party_label(pool, c, p->position)});
+        out->has_default |= p->role == CASE_DEFENDANT;
+    }
+}
+
+/* --- adding the defendants' answers to the draft judgment ------------------------------------- */
+
+static void add_reply_to_drafted_answer(struct memory_pool *pool, const char *label,
+                                        struct defence_reply_to_allegation reply,
+                                        struct drafted_answer             *out)
+{
+    if (reply.stance == DEFENCE_SILENT) return;
+    append_draft_list_item(
+        pool, reply.stance == DEFENCE_OBJECTS ? &out->objections : &out->admitted,
+        (struct draft_list_item){bytes_str(label),
+                                 .text = draft_sanitise_sentences(pool, reply.text)});
+}
+
+/* The draft reports a defendant's admissions only if they bind him: he or an agent with special
+ * powers made them, and the complaint was not amended since. */
+static void add_allegation_replies_to_draft(const struct case_dispute   *c,
+                                            const struct case_defendant *d,
+                                            struct memory_pool *pool, struct drafted_answer *out)
+{
+    const struct statement_of_defence *answer = dispute_defendant_answer(c, d);
+    const char *const further[] = {answer->further_defences.text, answer->grounds, answer->remarks};
+    for (size_t i = 0; i < DEFENCE_ROWS; i++)
+        add_reply_to_drafted_answer(pool, defence_rows[i].label, answer->row_replies[i], out);
+    add_reply_to_drafted_answer(pool, DEFENCE_NOTICE, answer->acceleration_notice, out);
+    if (!dispute_admissions_are_binding(c, d)) out->admitted.n = 0;
+    for (size_t i = 0; i < answer->alleged_repayments_n; i++)
+        append_draft_list_item(
+            pool, &out->paid,
+            (struct draft_list_item){.on = answer->alleged_repayments[i].on,
+                                     .amount = answer->alleged_repayments[i].amount});
+    for (size_t i = 0; i < COUNT_OF(further); i++)
+        out->remarks =
+            draft_concatenate_texts(pool, out->remarks, draft_sanitise_sentences(pool, further[i]));
+}
+
+static struct bytes describe_dispute_points(struct memory_pool *pool, unsigned points)
+{
+    struct bytes text = {0};
+    for (enum evidence_dispute_point p = DISPUTE_AUTHENTICITY; p <= DISPUTE_RELEVANCE; p++) {
+        if ((points & STEP_BIT(p)) == 0) continue;
+        if (text.n > 0) text = draft_concatenate_texts(pool, text, BYTES_LIT("、"));
+        text = draft_concatenate_texts(pool, text, bytes_str(dispute_point_label(p)));
+    }
+    return text;
+}
+
+static void add_exhibits_and_objections(const struct case_defendant *d, struct memory_pool *pool,
+                                        struct drafted_answer *out)
+{
+    for (const struct submitted_document *p = d->papers; p < d->papers + d->papers_n; p++) {
+        if (p->machine_state.kind == PARTY_PAPER_EVIDENCE)
+            append_draft_list_item(
+                pool, &out->exhibits,
+                (struct draft_list_item){.what = draft_sanitise_line(pool, p->content.name)});
+        if (p->machine_state.kind == PARTY_PAPER_DISPUTE)
+            append_draft_list_item(
+                pool, &out->disputes,
+                (struct draft_list_item){describe_dispute_points(pool, p->content.dispute_grounds),
+                                         draft_sanitise_sentences(pool, p->content.text),
+                                         .number = (uint64_t)p->content.evidence_item});
+    }
+}
+
+/* Whether the docket has an answer by this defendant. An answer that the case system reports
+ * without naming a party counts for every defendant. */
+static bool has_docketed_answer(const struct docket *docket, int position)
+{
+    DOCKET_EACH(e, docket)
+        if (e->code == DOCKET_DEFENCE && (e->party == position || e->party <= 0)) return true;
+    return false;
+}
+
+static void add_defendant_answer_to_draft(const struct case_dispute   *c,
+                                          const struct case_defendant *d, struct memory_pool *pool,
+                                          struct suit_struct_array *out)
+{
+    const struct docket             *docket = &c->court_case.decoded.status.progress.docket;
+    const struct submitted_document *paper = defendant_newest_answer(d);
+    struct drafted_answer answer = {.who = draft_party_label(pool, &c->court_case, d->position)};
+    answer.is_typed = paper != NULL && paper->content.answer != NULL;
+    answer.is_unread =
+        !answer.is_typed && (paper != NULL || has_docketed_answer(docket, d->position));
+    answer.is_present = draft_party_attendance(&c->court_case, d->position) == RESULT_PRESENT;
+    answer.is_outdated = dispute_answer_predates_amendment(c, d);
+    if (answer.is_typed) add_allegation_replies_to_draft(c, d, pool, &answer);
+    add_exhibits_and_objections(d, pool, &answer);
+    DRAFT_APPEND(pool, *out, &answer);
+}
+
+/* --- adding the verification results and the pleadings to the draft judgment ------------------ */
+
+static void add_verification_to_draft(const struct dispute_evidence *e, struct memory_pool *pool,
+                                      struct judgment_pleadings *out)
+{
+    for (const struct dispute_exhibit *x = e->exhibits; x < e->exhibits + e->exhibits_n; x++) {
+        const struct draft_list_item item = {bytes_str(evidence_result_label(x->result)),
+                                             .number = (uint64_t)x->number};
+        if (x->submission != NULL) continue;
+        out->verified_n += evidence_result_proves_unaltered(x->result);
+        if (!evidence_result_proves_unaltered(x->result))
+            append_draft_list_item(pool, &out->unverified, item);
+        else if (recording_delay_is_late(&x->recording_delay))
+            append_draft_list_item(pool, &out->late, item);
+    }
+}
+
+static void add_loan_records_review_to_draft(const struct repayment_review *review,
+                                             struct memory_pool            *pool,
+                                             struct judgment_pleadings     *out)
+{
+    DEFER(buf_fini) struct buf text = {0}, periods = {0};
+    if (review->completeness.verdict == CHAIN_NONE) return;
+    pool->has_failed |=
+        loan_records_completeness_append_text(&review->completeness, &text) != GZ_OK ||
+        repayment_review_describe_record_gaps(review, &periods) != GZ_OK;
+    out->records = bytes_str(pool_copy_string(pool, buf_bytes(&text)));
+    out->uncovered = bytes_str(pool_copy_string(pool, buf_bytes(&periods)));
+}
+
+struct judgment_pleadings judgment_pleadings_collect(const struct case_award *a,
+                                                     struct memory_pool      *pool)
+{
+    const struct case_dispute *c = a->dispute;
+    const json_t              *elements = c->court_case.decoded.filing.elements;
+    struct judgment_pleadings  out = {
+         .is_amended = c->amended_ms > 0,
+         .claims = draft_sanitise_sentences(pool, json_member_str(elements, "claims_text")),
+         .story = draft_sanitise_sentences(pool, json_member_str(elements, "facts_text"))};
+    add_hearing_to_draft(&c->court_case, pool, &out);
+    for (size_t i = 0; i < c->court_case.defendants_n; i++)
+        if (dispute_defendant_is_still_party(c, &c->court_case.defendants[i]))
+            add_defendant_answer_to_draft(c, &c->court_case.defendants[i], pool, &out.answers);
+    POOL_EACH(item, c->court_case.decoded.filing.evidence)
+        append_draft_list_item(
+            pool, &out.exhibits,
+            (struct draft_list_item){.what = draft_sanitise_line(pool, item->name)});
+    add_verification_to_draft(&a->evidence, pool, &out);
+    add_loan_records_review_to_draft(&a->compared.repayment_review, pool, &out);
+    return out;
+}

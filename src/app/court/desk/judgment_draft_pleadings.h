@@ -1,0 +1,41 @@
+/* What the draft of a judgment reports about the trial: who attended, what each side has pleaded,
+ * and the results of verifying the evidence. In the template data/forms/judgment.txt these values
+ * are named `trial.…`. */
+#pragma once
+#include "app/court/desk/judgment_award_calculation.h"
+#include "app/court/desk/decision_draft_docx.h"
+
+/* An element of any of the lists in a draft judgment. The comments in the template
+ * data/forms/judgment.txt say which members each list uses. */
+struct draft_list_item {
+    struct bytes what, text;
+    struct date  on;
+    struct money amount;
+    uint64_t     number;
+};
+extern const struct suit_object_schema draft_list_item_group;
+
+struct judgment_pleadings {
+    struct date              hearing_on;
+    bool                     is_amended;
+    /* Lists of struct draft_list_item: the parties who missed the hearing. Those in `published`
+     * were summoned by public notice (公告). */
+    struct suit_struct_array absent, published;
+    bool                     has_default; /* true if a defendant was absent from the hearing */
+    struct bytes             claims, story;
+    struct suit_struct_array answers;
+    uint64_t                 verified_n;
+    /* Lists of struct draft_list_item: the plaintiff's evidence, the items recorded late, and those
+     * not verified. */
+    struct suit_struct_array exhibits, late, unverified;
+    /* Two sentences for the judgment: whether the loan's records are complete, and which periods
+     * they do not cover. Both are empty if the plaintiff has not submitted all records of the
+     * loan. */
+    struct bytes             records, uncovered;
+};
+extern const struct suit_object_schema judgment_pleadings_group;
+
+/* Collects what the draft judgment reports about the trial. Texts and lists are allocated in
+ * `pool`, which the caller checks for a failed allocation. */
+struct judgment_pleadings judgment_pleadings_collect(const struct case_award *a,
+                                                     struct memory_pool      *pool);

@@ -1,0 +1,14 @@
+/* Finds what prevents a judgment in one case (litigation/case/judgment_drafting_obstacles.h). Apart
+ * from the case that is already loaded, only the database rows of the suit's follow-up filings are
+ * read. */
+#pragma once
+#include "app/court/party/case_with_defendants.h"
+#include "litigation/case/judgment_drafting_obstacles.h"
+
+/* Lists what prevents a judgment in the case. *out starts as {0}, and needs judgment_obstacles_fini
+ * even after an error. */
+enum gz_err judgment_obstacles_find(const struct case_with_defendants *c,
+                                    struct missing_award_inputs        gaps,
+                                    struct judgment_obstacles         *out);
+/* Returns the obstacles as a new JSON array of TrialObstacle (data/api/pages/court/trial.json). */
+json_t     *judgment_obstacles_json(const struct judgment_obstacles *obstacles);

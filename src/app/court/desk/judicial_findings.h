@@ -1,0 +1,67 @@
+/* A judge's findings (认定) on the issues of a case. They stay private until the judgment is
+ * entered, and then each becomes a docket entry `finding`. */
+#pragma once
+#include "app/court/desk/case_disputed_issues.h"
+#include "litigation/judged/judgment_award.h"
+#include "litigation/recorded_repayment_merge.h"
+
+struct findings {
+    json_t *by_issue; /* maps each issue's key to a Finding (data/api/pages/court/contest.json) */
+    /* The docket index of the judgment with which these findings were entered in the docket; 0 if
+     * they are still a draft. */
+    size_t  entered_with;
+    struct judge_payment_and_fee_choices choices;
+    json_t *by_repayment; /* maps each recorded repayment to {"ruling", "text"}; may be NULL */
+};
+/* Reads the findings of fact that the current judge has drafted. A user at the appellate court gets
+ * instead those that were entered in the docket with the judgment. */
+enum gz_err findings_read(const struct case_dispute *c, struct findings *out);
+/* Reads the findings that were entered with the judgment, even if they are a colleague's. If none
+ * were entered, reads the current user's findings. */
+enum gz_err findings_read_docketed_or_own_draft(const struct case_dispute *c, struct findings *out);
+void        findings_fini(struct findings *f); /* Frees its contents. Use with DEFER. */
+
+/* Returns the stored finding on this issue as borrowed JSON, or NULL if there is none. */
+json_t *findings_json_for_issue(const struct findings *f, const struct disputed_issue *issue);
+/* A judge's finding on one issue, decoded. Its amounts and rates come from
+ * findings_to_calculation_inputs instead. */
+struct issue_finding {
+    /* The finding's result; RESULT_ABSENT if the judge has made none */
+    enum docket_entry_outcome result;
+    enum liability            liability; /* set only if the issue is a defendant's liability */
+    const char               *reason;    /* the reason as the judge typed it, or "" */
+};
+struct issue_finding findings_decode_for_issue(const struct findings       *f,
+                                               const struct disputed_issue *issue);
+/* Returns the API's code for a finding of this liability, or NULL for LIABLE_UNNAMED. */
+const char          *finding_liability_code(enum liability liability);
+
+enum findings_stage {
+    FINDINGS_DRAFT,
+    FINDINGS_DUE, /* the judgment was entered without the findings, e.g. by the case system */
+    FINDINGS_ENTERED,
+    FINDINGS_CLOSED, /* the suit is not registered, or has ended without a judgment */
+};
+enum findings_stage findings_current_stage(const struct case_dispute *c, const struct findings *f);
+/* Returns the repayments, rates and costs that the findings set for recalculating the claim. Also
+ * marks each repayment in `recorded` with the judge's ruling, whose reason is borrowed from `f`. */
+struct judge_findings_of_fact findings_to_calculation_inputs(const struct case_dispute  *c,
+                                                             const struct findings      *f,
+                                                             struct recorded_repayments *recorded);
+
+/* Carries out a judge's request to save, clear or enter findings, or to rule on repayments (the
+ * API's FindingOrder), in its own transaction. Every refusal comes with a message in *why. */
+enum gz_err findings_run_judge_request(const struct court_staff_context *d, int64_t suit_id,
+                                       const json_t *request, struct buf *why);
+/* Stores the judge's choices of payment period and fee split along with his findings. GZ_CONFLICT,
+ * with a message in *why: the findings are already entered, or the case allows none. */
+enum gz_err findings_store_judgment_choices(const struct court_staff_context *d, int64_t suit_id,
+                                            struct judge_payment_and_fee_choices choices,
+                                            struct buf                          *why);
+/* Adds the current judge's findings, if any, to the docket after the suit's stored judgment, and
+ * reloads *suit. The caller has begun a transaction, and notifies the filer afterwards. */
+enum gz_err findings_enter_in_docket(const struct court_staff_context *d, struct filing_row *suit);
+
+/* Whether the case is assigned to a judge other than the current user. */
+bool case_is_assigned_to_other_judge(const struct court_staff_context *d,
+                                     const struct docket              *docket);

@@ -1,0 +1,8 @@
+/* Lists the tasks (case_next_steps.h) that follow from a challenge to jurisdiction and from the
+ * ruling on it. */
+#pragma once
+#include "app/court/desk/case_next_steps.h"
+
+/* Appends the pending tasks about jurisdiction to `steps`. Returns true if the trial has to wait
+ * for them. A failed allocation is flagged in steps->pool. */
+bool jurisdiction_challenge_add_tasks(const struct decoded_suit *c, struct next_steps *steps);

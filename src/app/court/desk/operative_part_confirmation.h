@@ -1,0 +1,97 @@
+/* A judge confirms the operative part (判项) of a judgment or mediation statement. It is stored as
+ * the docket entry `operative`, and as a court.decision record on the chain. Reading a PDF is slow,
+ * so the judge's form is validated before the transaction:
+ * 1. decision_document_load_from_case, or decision_document_from_pdf for a new decision
+ * 2. operative_part_validate
+ * 3. operative_part_store_and_commit, or operative_part_store in the new decision's transaction */
+#pragma once
+#include "app/court/filing/confirmed_operative_part.h"
+#include "app/form/input_form.h"
+#include "litigation/judged/judgment_orders_pdf_check.h"
+
+/* The judgment or mediation statement (调解书) whose operative part is being confirmed. */
+struct decision_document {
+    enum decision_document_kind kind;
+    struct date                 decided_on;
+    bool replaces_operative_part; /* an operative part is already confirmed for this decision */
+    /* The decision is an unsealed draft: its text is not compared with the operative part, and the
+     * judge need not give a reason. */
+    bool is_draft;
+    char sm3[2 * HASH_SIZE + 1]; /* the PDF's hash in hex; "": there is no PDF */
+    struct buf text;             /* the PDF's text; empty for a scan or an unreadable PDF */
+};
+/* Frees its contents. Use with DEFER. */
+void        decision_document_fini(struct decision_document *p);
+/* Loads the case's current decision and the text of its PDF. *out starts as {0}. The docket does
+ * not say whether an appeal ended by judgment or by mediation, so the caller says so in `wanted`;
+ * DECIDED_BY_UNKNOWN keeps the kind of the last confirmed operative part. GZ_CONFLICT, with a
+ * message in *why: the case has no decision to confirm. */
+enum gz_err decision_document_load_from_case(const struct decoded_suit  *c,
+                                             enum decision_document_kind wanted,
+                                             struct decision_document *out, struct buf *why);
+/* Describes a decision that is not in the docket yet, and extracts the text of its PDF. `pdf` may
+ * be empty. *out starts as {0}. */
+enum gz_err decision_document_from_pdf(enum decision_document_kind kind, struct date on,
+                                       struct bytes pdf, struct decision_document *out);
+
+/* The form for confirming an operative part, prefilled with the program's proposal
+ * (proposed_operative_part.h), and the result of comparing that proposal with the decision's text.
+ */
+struct prefilled_operative_part_form {
+    json_t *fields; /* the form's fields as a JSON array (schema ActField) */
+    /* Whether `check` is set; false if the proposed operative part is incomplete */
+    bool    is_checked;
+    struct judgment_orders_pdf_check check;
+    struct memory_pool               pool;
+};
+/* Frees its contents. Use with DEFER. */
+void        prefilled_operative_form_fini(struct prefilled_operative_part_form *o);
+enum gz_err prefilled_operative_form_build(const struct decoded_suit            *c,
+                                           const struct decision_document       *decision,
+                                           struct prefilled_operative_part_form *out);
+/* Appends a sentence that tells the judge whether the entered figures were found in the decision's
+ * text. */
+enum gz_err operative_part_describe_pdf_comparison(const struct judgment_orders_pdf_check *check,
+                                                   const struct decision_document         *decision,
+                                                   struct buf                             *out);
+
+/* An operative part that has passed validation and is ready to be stored. */
+struct validated_operative_part {
+    struct judgment_orders part;
+    /* The docket entry's remark: why the operative part is corrected, or why another judge confirms
+     * it. */
+    const char            *remark;
+    uint64_t               version; /* the case's version at the time of validation */
+    struct form            form;
+    struct memory_pool     pool;
+};
+/* Frees its contents. Use with DEFER. */
+void        validated_operative_part_fini(struct validated_operative_part *p);
+/* Validates the operative part that the judge has entered, and compares its figures with the text
+ * of the decision's PDF. *out starts as {0}. GZ_DENIED: the user is not a judge. GZ_MALFORMED: *why
+ * names the invalid fields, or the figures missing from the PDF. Missing figures are allowed if the
+ * judge gives a reason in `uncompared_reason`. */
+enum gz_err operative_part_validate(const struct decoded_suit      *c,
+                                    const struct decision_document *decision, const json_t *answers,
+                                    struct validated_operative_part *out, struct buf *why);
+/* Records the operative part for the chain, adds its docket entry, and stores `suit`, which is the
+ * database row of case `c`. Call inside a transaction, and afterwards wake the thread that
+ * publishes records. */
+enum gz_err operative_part_store(const struct decoded_suit             *c,
+                                 const struct validated_operative_part *p, struct filing_row *suit);
+/* Stores the operative part and its docket entry in a new transaction. GZ_CONFLICT, with a message
+ * in *why: the case has changed since the part was validated. */
+enum gz_err operative_part_store_and_commit(const struct court_staff_context      *d,
+                                            struct bytes                           reference,
+                                            const struct validated_operative_part *p,
+                                            struct filing_row *out, struct buf *why);
+
+/* If the entry `struck` is a decision, strikes out its operative parts too. For a mediation
+ * statement (调解书) that a defendant has backed out of, also strikes out the parties' signatures,
+ * so that they do not count for the next statement. Call in the transaction that strikes the
+ * entry. */
+enum gz_err operative_part_strike_if_decision_struck(const struct decoded_suit *c,
+                                                     const struct docket_entry *struck,
+                                                     struct filing_row         *suit);
+
+#define OPERATIVE_OUTDATED "本案在打开后已有变更：请查看最新情况后再确认判项"

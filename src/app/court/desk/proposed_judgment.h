@@ -1,0 +1,63 @@
+/* The judgment that the platform would draft for a case: what still prevents it, and its operative
+ * part. Both the draft (judgment_draft.h) and the form for confirming the operative part (确认判项)
+ * use this module, before and after the decision is entered. */
+#pragma once
+#include "app/court/desk/judgment_award_calculation.h"
+#include "litigation/case/judgment_drafting_obstacles.h"
+
+/* An item of collateral over which the complaint claims priority, with the verdict on that claim.
+ * Collateral of a dropped defendant is not listed. */
+struct judged_collateral {
+    struct filed_collateral_item filed;
+    /* The position among the parties of the liable defendant who provided the collateral; 0:
+     * none. */
+    int                          provider_position;
+    enum collateral_priority_verdict {
+        SECURITY_REFUSED,
+        /* The findings do not settle the plaintiff's priority over the collateral, so the draft
+         * asks the judge. */
+        SECURITY_DOUBTFUL,
+        SECURITY_GRANTED,
+    } verdict;
+};
+
+/* A proposed judgment. The struct borrows the case's list of issues and points into itself, so it
+ * must not be copied. */
+struct proposed_judgment {
+    struct case_award                    award;
+    struct judgment_obstacles            obstacles;
+    /* True if all obstacles are only warnings, so that a draft can be written. */
+    bool                                 is_ready;
+    /* Payment period and fee split: as the judge chose, or else the defaults. */
+    struct judge_payment_and_fee_choices choices;
+
+    /* Whether `operative_part` is set; false if the award cannot be calculated. It is provisional
+     * while anything prevents the judgment. It has no case number or PDF yet, and its texts and
+     * lists are in `pool`. */
+    bool                   has_operative_part;
+    struct judgment_orders operative_part;
+    struct {
+        struct judged_collateral *all;
+        size_t                    n;
+    } collateral;
+    struct memory_pool pool;
+};
+/* Calculates the proposed judgment, which only a judge may see. This is slow, because all
+ * certificates are verified again. *out starts as {0}, and needs proposed_judgment_fini even after
+ * an error. */
+enum gz_err proposed_judgment_calculate(const struct case_dispute *c,
+                                        struct proposed_judgment  *out);
+void proposed_judgment_fini(struct proposed_judgment *j); /* Frees its contents. Use with DEFER. */
+/* Derives the operative part and the verdicts on collateral from the calculated award. This step of
+ * proposed_judgment_calculate reads no database or file. */
+enum gz_err proposed_judgment_derive_operative_part(struct proposed_judgment *j);
+
+/* Returns the obstacles to the judgment as a new JSON array of TrialObstacle. An obstacle that is a
+ * missing finding names its issue in the field "issue". */
+json_t *proposed_judgment_obstacles_json(const struct proposed_judgment *j);
+
+/* Validates the judge's choices of payment period and fee split (JudgmentChoices in
+ * data/api/pages/court/judgment.json). GZ_MALFORMED: *why names each wrong field. */
+enum gz_err proposed_judgment_parse_choices(const struct proposed_judgment *j, const json_t *body,
+                                            struct judge_payment_and_fee_choices *out,
+                                            struct buf                           *why);

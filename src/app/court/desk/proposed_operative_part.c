@@ -1,0 +1,201 @@
+#include "app/court/desk/proposed_operative_part.h"
+
+#include "app/court/answer/filed_suit_defendant_view.h"
+#include "app/court/desk/proposed_judgment.h"
+#include "app/court/desk/claim_after_repayments.h"
+#include "app/court/filing_json_helpers.h"
+#include "app/court/filing/settlement_request_filing.h"
+#include "litigation/court_fee.h"
+#include "litigation/json_value_parsers.h"
+#include "litigation/loan_event.h"
+
+static int64_t claimed_amount_in_fen(const struct filing_content *content, const char *field)
+{
+    const int64_t sum = sum_numbered_fields_in_fen(content->elements, field);
+    return sum < 0 ? 0 : sum;
+}
+
+/* The court fee is halved for a mediated case and in the simplified procedures
+ * (LAW 诉讼费用交纳办法#15, #16). */
+static int64_t default_court_fee(const struct decoded_suit  *c,
+                                 enum decision_document_kind decision_kind)
+{
+    const struct docket_entry *accepted =
+        docket_find_last_entry(&c->status.progress.docket, DOCKET_BIT(ACCEPTED), 0);
+    const enum docket_entry_outcome procedure = accepted == NULL ? RESULT_ABSENT : accepted->result;
+    struct money                    claimed = {0};
+    if (!input_money_decode(bytes_str(c->filing.amount), &claimed) || money_fen(claimed) == 0)
+        return money_fen(c->status.fee.amount);
+    const struct court_fee fee = court_fee_for_claim_amount(money_fen(claimed));
+    const bool is_halved = decision_kind == DECIDED_BY_SETTLEMENT || procedure == RESULT_SIMPLE ||
+                           procedure == RESULT_SMALL;
+    return (int64_t)(is_halved ? fee.halved_fee : fee.full_fee);
+}
+
+/* Proposes the interest that runs until payment. If the loan notes have different rates, the
+ * complaint has no single `penalty_rate`, and the judge must type the rates. */
+static void propose_continuing_interest(const struct filing_content *content,
+                                        struct case_operative_part  *out)
+{
+    struct judgment_orders *p = &out->part;
+    int32_t                 ppm = 0;
+    if (strstr(json_member_str(content->elements, "interest_method"), "365日") != NULL)
+        p->day_base = 365;
+    if (!json_member_is(content->elements, "interest_until_paid", "是")) return;
+    if (!input_rate_decode(json_member_bytes(content->elements, "penalty_rate"), &ppm) || ppm == 0)
+        return;
+    for (enum interest_base_kind on = ACCRUES_ON_PRINCIPAL; on <= ACCRUES_ON_INTEREST; on++) {
+        const int64_t                    base = awarded_principal_or_interest(on, p->sums);
+        const struct continuing_interest a =
+            continuing_interest_make_fixed_rate(on, base, (int64_t)ppm * PPM, &out->pool);
+        if (base > 0 && (on == ACCRUES_ON_PRINCIPAL || p->sums.compound > 0))
+            POOL_APPEND(&out->pool, p->continuing_interest, &a);
+    }
+}
+
+static void propose_borrowers_as_liable(const struct decoded_suit  *c,
+                                        struct case_operative_part *out)
+{
+    POOL_EACH(one, c->filing.parties) {
+        const struct filed_suit_defendant_view suit = {.filing_json = c->filing.stored,
+                                                       .defendant_position = one->position};
+        const struct liable_party party = {"", LIABLE_DEBTOR, .party_number = one->position};
+        if (one->role == CASE_DEFENDANT &&
+            strcmp(filed_suit_defendant_role(&suit), "borrower") == 0)
+            POOL_APPEND(&out->pool, out->part.liable, &party);
+    }
+}
+
+/* Proposes the amounts that the complaint claims. Interest that is claimed as one lump sum is
+ * entered as penalty interest, on which no further interest accrues. */
+static enum gz_err propose_from_complaint(const struct decoded_suit  *c,
+                                          enum decision_document_kind decision_kind,
+                                          struct case_operative_part *out)
+{
+    const struct filing_content *line = &c->filing;
+    struct judgment_orders      *p = &out->part;
+    struct date                  until = {0};
+    *p = judgment_orders_make_empty(decision_kind);
+    p->sums = (struct awarded_sums){.principal = claimed_amount_in_fen(line, "principal"),
+                                    .interest = claimed_amount_in_fen(line, "term_interest"),
+                                    .penalty = claimed_amount_in_fen(line, "penalty_interest"),
+                                    .compound = claimed_amount_in_fen(line, "compound_interest"),
+                                    .costs = claimed_amount_in_fen(line, "costs"),
+                                    .fee = default_court_fee(c, decision_kind)};
+    if (awarded_sums_total(p->sums) == 0) return GZ_MISSING;
+    if (p->sums.interest + p->sums.penalty + p->sums.compound == 0)
+        p->sums.penalty = claimed_amount_in_fen(line, "interest");
+    p->fee_total = p->sums.fee;
+    (void)input_date_decode(json_member_bytes(line->elements, "interest_until"), &until);
+    p->counted_until = days_since_1970_or_zero(until);
+    if (decision_kind == DECIDED_BY_SETTLEMENT) return GZ_OK;
+    const int days = court_case_days_to_pay_judgment(&c->status.progress);
+    p->days_to_pay = days >= 0 ? days : JUDGMENT_USUAL_DAYS;
+    propose_continuing_interest(line, out);
+    propose_borrowers_as_liable(c, out);
+    return pool_check_allocations(&out->pool);
+}
+
+/* Proposes the operative part of the draft judgment. GZ_MISSING: no amount can be calculated from
+ * the findings. */
+static enum gz_err propose_from_draft_judgment(const struct decoded_suit  *c,
+                                               struct case_operative_part *out)
+{
+    DEFER(dispute_fini) struct case_dispute                contest = {0};
+    DEFER(proposed_judgment_fini) struct proposed_judgment judgment = {0};
+    TRY(dispute_load(&contest, c->desk, c->suit->id));
+    TRY(proposed_judgment_calculate(&contest, &judgment));
+    if (!judgment.has_operative_part) return GZ_MISSING;
+    out->part = judgment.operative_part;
+    out->pool = judgment.pool;
+    judgment.pool = (struct memory_pool){0};
+    return GZ_OK;
+}
+
+/* Prefills the operative part from the plaintiff's settlement plan. A defendant's liability is
+ * prefilled only if he has confirmed the plan. */
+static void apply_settlement_plan(const struct decoded_suit              *c,
+                                  const struct requested_settlement_plan *plan,
+                                  struct case_operative_part             *out)
+{
+    const struct judgment_orders *asked = &plan->terms;
+    struct judgment_orders       *p = &out->part;
+    if (plan->names_principal) p->sums.principal = asked->sums.principal;
+    p->sums = split_total_into_awarded_sums(settlement_instalments_total_fen(asked), p->sums);
+    p->fee_total = p->sums.fee;
+    p->counted_until = asked->counted_until;
+    p->on_default = asked->on_default;
+    p->other = pool_copy_string(&out->pool, bytes_str(asked->other));
+    POOL_EACH(one, asked->instalments) POOL_APPEND(&out->pool, p->instalments, one);
+    POOL_EACH(one, asked->liable) {
+        struct liable_party party = *one;
+        if (party.liability != LIABLE_NONE && !party_has_accepted_settlement(c, party.party_number))
+            party.liability = LIABLE_UNNAMED;
+        POOL_APPEND(&out->pool, p->liable, &party);
+    }
+}
+
+static enum gz_err deduct_repayments(const struct decoded_suit *c, int32_t last_day,
+                                     struct judgment_orders *p)
+{
+    struct remaining_claim rest;
+    TRY(remaining_claim_calculate(c, last_day, &rest));
+    if (!rest.is_deducted) return GZ_OK;
+    p->sums = (struct awarded_sums){.principal = (int64_t)rest.remaining_amounts.principal,
+                                    .interest = (int64_t)rest.remaining_amounts.interest,
+                                    .penalty = (int64_t)rest.remaining_amounts.penalty,
+                                    .compound = (int64_t)rest.remaining_amounts.compound,
+                                    .costs = (int64_t)rest.remaining_amounts.costs,
+                                    .fee = p->sums.fee};
+    p->counted_until = days_since_1970_or_zero(rest.counted_until);
+    return GZ_OK;
+}
+
+/* The plaintiff's settlement plan is used only in the first instance. Its agreed total is kept, and
+ * is split into principal and interest according to what was still owed on the plan's cutoff
+ * date. */
+static enum gz_err propose_from_settlement_plan(const struct decoded_suit  *c,
+                                                struct case_operative_part *out)
+{
+    DEFER(settlement_filing_fini) struct settlement_filing s = {0};
+    const enum gz_err e = propose_from_complaint(c, DECIDED_BY_SETTLEMENT, out);
+    if (e != GZ_MISSING) TRY(e);
+    out->part.delay = DELAY_INTEREST_APPLIES;
+    if (docket_find_last_entry(&c->status.progress.docket, DOCKET_BIT(APPEAL_DECISION), 0) == NULL)
+        TRY(settlement_filing_load_newest(c, &s));
+    const bool has_plan = settlement_filing_offers_plan(&s);
+    if (e == GZ_OK)
+        TRY(deduct_repayments(c, has_plan ? s.plan.terms.counted_until : 0, &out->part));
+    if (!has_plan) return e;
+    apply_settlement_plan(c, &s.plan, out);
+    return pool_check_allocations(&out->pool);
+}
+
+/* Returns the docket entry of the newest confirmed operative part, or NULL. If the case was decided
+ * again after an appeal, operative parts from before that retrial are ignored. */
+static const struct docket_entry *find_newest_operative_part_entry(const struct docket *docket)
+{
+    const struct docket_entry *part = NULL;
+    bool                       is_reviewed = false;
+    DOCKET_EACH(e, docket) {
+        if (e->code == DOCKET_OPERATIVE) part = e;
+        if (e->code == DOCKET_APPEAL_DECISION) is_reviewed = true;
+        if (e->code != DOCKET_DECISION || !is_reviewed) continue;
+        part = NULL;
+        is_reviewed = false;
+    }
+    return part;
+}
+
+enum gz_err operative_part_propose(const struct decoded_suit  *c,
+                                   enum decision_document_kind decision_kind,
+                                   struct case_operative_part *out)
+{
+    TRY(case_operative_part_read(c, find_newest_operative_part_entry(&c->status.progress.docket),
+                                 out));
+    if (out->stored != NULL && out->part.document_kind == decision_kind) return GZ_OK;
+    case_operative_part_fini(out);
+    if (decision_kind == DECIDED_BY_SETTLEMENT) return propose_from_settlement_plan(c, out);
+    const enum gz_err e = propose_from_draft_judgment(c, out);
+    return e == GZ_MISSING ? propose_from_complaint(c, decision_kind, out) : e;
+}

@@ -1,0 +1,69 @@
+/* A suit's row in the court's lists, and its search terms. Both require decrypting the filing, so
+ * both are cached (filing_text_cache.h). The first reader after a change rebuilds them. */
+#pragma once
+#include "app/court/court_staff_context.h"
+#include "app/court/filer_encryption_key.h"
+#include "base/money.h"
+#include "store/court/filing_list_index.h"
+
+/* State that the suits of one list share. The caller sets only `desk`. */
+struct suit_list_context {
+    struct court_staff_context desk;
+    /* The organisation that filed the previously listed suit. It is cached because most suits have
+     * the same filer. */
+    struct court_filer         filer;
+    /* The court's current rules for accepting filings; parsed on first use */
+    json_t                    *policy;
+    /* the court being listed; "" before suit_list_context_begin */
+    char                       court[FILING_COURT_MAX + 1];
+    /* The part of the cache key that is the same for all suits in the list */
+    struct buf                 common_cache_key;
+    struct buf                 text; /* scratch buffer for the current suit */
+};
+void suit_list_context_fini(struct suit_list_context *l); /* Frees its contents. Use with DEFER. */
+/* Call before listing the first suit of this court. */
+enum gz_err suit_list_context_begin(struct suit_list_context *l, struct bytes court);
+
+/* Sets *matches to whether the suit matches the normalised search text (suit_search_terms.h). */
+enum gz_err listed_suit_matches_search(struct suit_list_context *l, const struct filing_list_row *r,
+                                       struct bytes text, bool *matches);
+/* Appends the suit's list row as a JSON object (FiledSuit in data/api/pages/court/), with `view` as
+ * the value of its field "view". */
+enum gz_err listed_suit_write_row(struct suit_list_context *l, const struct filing_list_row *r,
+                                  const char *view, struct buf *out);
+/* What is needed to select a suit for batch acceptance. These values are cached beside the suit's
+ * list row, so that no JSON has to be parsed. */
+struct batch_acceptance_summary {
+    char         filer[FILER_NAME_MAX + 1];
+    struct money claim;
+    /* True if the suit passed all automatic checks, all its evidence is verified, and it was never
+     * supplemented. */
+    bool         is_eligible;
+};
+enum gz_err listed_suit_batch_eligibility(struct suit_list_context        *l,
+                                          const struct filing_list_row    *r,
+                                          struct batch_acceptance_summary *out);
+/* Whether the suit belongs in the list of cases: it is registered, was appealed, has a pending
+ * request, or awaits a document from the case system. */
+bool        listed_suit_belongs_in_case_list(const struct filing_list_row *r);
+/* One pending task of a case, as the cache stores it. The JSON stays unparsed, so that a list
+ * parses only the rows that it shows. A case that can be heard together with others has an extra
+ * task, whose `group` is its hearing stage. */
+struct cached_case_step {
+    const char *group, *assignee_role, *judge;
+    const char *sort_key; /* sort key for strcmp: starts with the date; undated steps sort last */
+    /* The row for the staff's task list as JSON, with the case's number and parties */
+    const char *json;
+};
+enum gz_err cached_case_step_write(json_t *case_summary, json_t *step, struct buf *out);
+/* Reads the first cached step from *steps, as written by cached_case_step_write, and moves past it.
+ * Returns false if none is left. */
+bool        cached_case_step_read_next(struct bytes *steps, struct cached_case_step *out);
+/* Sets *out to the suit's next steps, which stay valid until the next use of `l`. */
+enum gz_err listed_suit_next_steps(struct suit_list_context *l, const struct filing_list_row *r,
+                                   struct bytes *out);
+/* Builds and caches suits' list rows in advance, so that no clerk has to wait. Handles some of the
+ * suits that changed after *change_position and up to `until`, and advances *change_position.
+ * GZ_MISSING: none is left. */
+enum gz_err listed_suits_fill_cache(const struct court *c, struct db *db, uint64_t until,
+                                    uint64_t *change_position);

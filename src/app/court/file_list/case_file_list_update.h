@@ -1,0 +1,12 @@
+/* Brings the suits' file lists up to date. A change of a suit or of a later filing only marks the
+ * list as outdated (filing_row_update), so that no registration waits while PDFs are generated. */
+#pragma once
+#include "app/court/court_platform_context.h"
+
+/* Appends the documents that the suit's file list lacks, and updates which items are struck or
+ * restricted. Creates the list if there is none. The suit must have a case number. Call outside a
+ * transaction. */
+enum gz_err case_file_list_update(const struct court *c, struct db *db, int64_t suit_id);
+/* Updates the first outdated file list. A list whose update fails is tried again a minute later,
+ * and delays no other. GZ_MISSING: all lists are up to date. */
+enum gz_err case_file_list_update_next_outdated(const struct court *c, struct db *db);

@@ -1,0 +1,37 @@
+/* The requests that a filer makes in an existing suit. A judge grants or refuses withdrawal,
+ * amendment and preservation. Appeal and enforcement are registered. For a mediation statement
+ * (调解书), see settlement_request_filing.h. A request has the state `received` until it is
+ * decided. */
+#pragma once
+#include "app/court/filing_status.h"
+
+/* Whether a filing of this kind about this suit has to wait for a ruling. */
+bool        suit_request_needs_ruling(const struct filing_row *suit, struct bytes kind);
+/* Whether the request is for an appeal or for enforcement. The court merely registers these,
+ * whereas a judge grants other requests. */
+bool        suit_request_is_appeal_or_enforcement(const struct filing_row *request);
+/* Applies a request's outcome (request->state: granted, registered or refused) to its suit. Takes
+ * the author, times, text and files from `ruling`. Call inside a transaction. GZ_CONFLICT: the suit
+ * has already ended in another way. */
+enum gz_err suit_request_apply_ruling(const struct court *c, struct db *db,
+                                      const struct filing_row         *request,
+                                      const struct docket_entry_draft *ruling);
+/* Marks a plaintiff's pending request as accepted when a new docket entry shows that it was carried
+ * out: its asset was frozen, its appeal was accepted, or enforcement has begun. Call inside a
+ * transaction. */
+enum gz_err suit_accept_requests_fulfilled_by_step(const struct court *c, struct db *db,
+                                                   const struct filing_row         *suit,
+                                                   const struct docket_entry_draft *docket_step);
+/* Whether the filing requests a mediation statement (调解书). */
+bool        suit_request_is_settlement(const struct filing_row *request);
+/* If `request` asks for a mediation statement (调解书), withdraws any earlier such request that is
+ * still pending. Call inside a transaction. */
+enum gz_err withdraw_older_settlement_requests(struct db *db, const struct filing_row *request,
+                                               struct time now);
+/* Grants the suit's pending withdrawal requests, after a judge has allowed the withdrawal. Call
+ * inside a transaction. */
+enum gz_err suit_requests_grant_withdrawals(struct db *db, const struct filing_row *suit,
+                                            const struct docket_entry_draft *ruling);
+/* Moves the pending requests of a transferred suit to its new court. Call inside a transaction. */
+enum gz_err suit_requests_move_to_new_court(struct db *db, const struct filing_row *suit,
+                                            const struct docket_entry_draft *transfer);

@@ -1,9 +1,0 @@
-/* Scripted outcomes, so that a filer can test its program without a clerk or a case system. If the
- * acceptance rules set `sandbox`, a suit's `batch` may select a script: sandbox:accept,
- * sandbox:fee_unpaid, sandbox:conclude, or sandbox:life, which goes through the docket codes up to
- * the end of enforcement. */
-#pragma once
-#include "app/court/court.h"
-
-/* Runs one step for each scripted suit that changed after position *place, and advances *place. */
-enum gz_err sandbox_script_run_next_steps(const struct court *c, struct db *db, uint64_t *place);

@@ -1,0 +1,18 @@
+/* Reads the text reports (evidence_verification_report.h) of a filing and of the later filings that
+ * changed its evidence. Other later filings are left out, because a defendant must not learn of a
+ * motion for preservation. */
+#pragma once
+#include "app/court/court_staff_context.h"
+
+struct stored_verification_reports {
+    /* The report's lines by evidence number; "unproved": what it cannot prove */
+    json_t     *sections;
+    struct buf  newest; /* the text of the latest report; empty: there is none */
+    struct time newest_at;
+    int64_t     newest_filing_id;
+};
+void stored_verification_reports_fini(
+    struct stored_verification_reports *r); /* Frees its contents. Use with DEFER. */
+enum gz_err stored_verification_reports_read(const struct court_staff_context   *d,
+                                             const struct filing_row            *f,
+                                             struct stored_verification_reports *out);

@@ -1,0 +1,66 @@
+/* Forwards a defendant's document to the plaintiff as a docket entry. The filing's status, which
+ * contains the docket, holds no personal data, so the defendant's text appears only in the entry's
+ * files (docs/api/filing.md). */
+#pragma once
+#include "app/court/filing_file_storage.h"
+#include "app/court/party/case_with_defendants.h"
+
+enum { FORWARDED_FILES_MAX = 4, FORWARDED_NAME_SIZE = 128 };
+
+/* The files that the plaintiff receives for one document. */
+struct forwarded_files {
+    size_t n;
+    struct forwarded_file {
+        const char       *document_type;
+        char              name[FORWARDED_NAME_SIZE];
+        struct buf        content;
+        struct court_file file;
+    } list[FORWARDED_FILES_MAX];
+    /* The exhibit's certificate is missing, because it is not on the chain yet */
+    bool lacks_certificate;
+};
+void forwarded_files_fini(struct forwarded_files *f); /* Frees its contents. Use with DEFER. */
+
+/* Reads the document and stores its files for the plaintiff. Call before the transaction. */
+enum gz_err stage_stored_files_for_plaintiff(const struct case_with_defendants *c,
+                                             const struct submitted_document   *p,
+                                             struct staged_files               *staged,
+                                             struct forwarded_files            *out);
+/* Stores the plaintiff's copies of a defendant's document that is forwarded as soon as it is
+ * submitted. The document is not stored yet, so the caller passes its bytes. Call before the
+ * transaction. */
+enum gz_err stage_new_files_for_plaintiff(const struct case_with_defendants *c,
+                                          const struct submitted_document *p, struct bytes file,
+                                          struct staged_files *staged, struct forwarded_files *out);
+/* Reads a document's files for the plaintiff without storing them, for a caller that is already in
+ * a transaction. */
+enum gz_err read_files_for_plaintiff(const struct case_with_defendants *c,
+                                     const struct submitted_document   *p,
+                                     struct forwarded_files            *out);
+/* Who makes the docket entry for a forwarded document, and the time that the entry states. */
+struct forwarding_author_and_time {
+    enum court_step_actor by;
+    struct time           when;
+};
+/* Adds the docket entry that forwards a defendant's document and its files to the plaintiff, with
+ * the given author and time. forward_defendant_document does the same, but chooses author and time
+ * itself. Call both inside a transaction. */
+enum gz_err forward_defendant_document_with_author(
+    struct case_with_defendants *c, int party_position, const struct submitted_document *p,
+    const struct forwarded_files *staged, struct forwarding_author_and_time author_and_time);
+enum gz_err forward_defendant_document(struct case_with_defendants *c, int party_position,
+                                       const struct submitted_document *p,
+                                       const struct forwarded_files    *staged);
+/* Sends the certificates that were not ready when their evidence was forwarded, and are ready now.
+ * One failure does not stop the others. */
+enum gz_err forward_pending_exhibit_certificates(const struct court *court, struct db *db);
+/* Enters in the docket that the judge has decided a defendant's request or late appeal. The judge's
+ * reasons are stored with the document, not in the docket. `ruling` is the judge's PDF, already
+ * stored, and may be empty. Call inside a transaction. */
+enum gz_err docket_add_request_decision(struct case_with_defendants *c, int party_position,
+                                        const struct submitted_document *p,
+                                        struct court_file                ruling);
+/* Enters in the docket that the judge has extended the defendant's deadline to answer. Call inside
+ * a transaction. */
+enum gz_err docket_add_defence_extension(struct case_with_defendants *c, int party_position,
+                                         struct date until);

@@ -1,0 +1,43 @@
+/* Which of the plaintiff's and the court's files a served defendant may open. */
+#pragma once
+#include "app/court/party/case_with_defendants.h"
+
+/* Appends to *out the documents that the defendant may open: the complaint with its annexes and
+ * amendments, the plaintiff's responses to documents that he may read, and the court's documents
+ * that have reached him. */
+enum gz_err list_documents_open_to_defendant(const struct case_with_defendants *c,
+                                             const struct case_defendant       *d,
+                                             struct memory_pool *pool, struct filed_documents *out);
+/* The next three functions say what is withheld from all defendants: by the type of a plaintiff's
+ * document, by the kind of a later filing, and by the docket entry of a court's document. The
+ * case's file list marks such documents as restricted. */
+bool        document_type_is_hidden_from_defendants(const char *document_type);
+bool        filing_kind_is_hidden_from_defendants(const char *kind);
+bool        docket_entry_is_hidden_from_defendants(const struct docket_entry *e);
+/* Whether the plaintiff's document with this SM3 responds to a defendant's document that is
+ * restricted (defendant_document_is_restricted). */
+bool        plaintiff_response_is_restricted(const struct case_with_defendants *c, const char *sm3);
+
+/* Returns, as JSON, the plaintiff's response to the defendant's own document with this number, or
+ * NULL. The response's file is named only if he may open it. */
+json_t *plaintiff_response_json_for_defendant(const struct case_with_defendants *c,
+                                              const struct case_defendant       *d,
+                                              int64_t                            document_number);
+/* Returns the newest decision that the defendant may read, or NULL. */
+const struct docket_entry *newest_decision_open_to_defendant(const struct case_with_defendants *c,
+                                                             const struct case_defendant       *d);
+/* Returns the docket entry with the PDF of the newest decision that the defendant may read. The PDF
+ * may have come in a later entry than the case system's report of the decision. */
+const struct docket_entry *decision_pdf_entry_open_to_defendant(
+    const struct case_with_defendants *c, const struct case_defendant *d);
+/* Whether an item of the plaintiff's evidence is hidden from defendant `d`, because it holds a
+ * personal document (litigation/personal_document_owner.h) that is not clearly his own. If the
+ * records name no owner, the wording of the evidence list decides. An item whose certificate cannot
+ * be read is hidden too. If `d` is NULL, anybody's personal document counts. */
+bool        evidence_is_hidden_from_defendant(const struct case_with_defendants *c,
+                                              const struct case_defendant       *d,
+                                              const struct filed_evidence_item  *item);
+/* Appends the suit's file with this SM3 in hex. The caller has checked that the reader may open
+ * it. */
+enum gz_err suit_file_read_by_sm3(const struct case_with_defendants *c, struct bytes sm3,
+                                  struct buf *out);

@@ -1,0 +1,26 @@
+#include "app/court_ruling_json.h"
+
+#include "host/json_object_builder.h"
+#include "litigation/jurisdiction_ruling.h"
+
+const char *court_ruling_outcome_name(const struct docket_entry *ruling)
+{
+    const bool is_known = ruling->result == RESULT_REJECTED || ruling->result == RESULT_TRANSFERRED;
+    return is_known ? ruling->result_name : NULL;
+}
+
+json_t *court_ruling_to_json(const struct court_case_progress *c,
+                             const struct party_ruling_status *r)
+{
+    const struct docket_entry *e = r->entry;
+    const bool                 is_moved =
+        docket_entry_orders_transfer(e) && case_was_transferred_after_ruling(&c->docket, e);
+    return JSON_OBJECT_OF(PUT("kind", ruling_kind_name(r->kind)),
+                          PUT_IF_ANY("result", court_ruling_outcome_name(e)),
+                          PUT_IF(e->court[0] != 0, "court", e->court),
+                          PUT_IF_ANY("served_on", json_of_date_if_any(r->served_on)),
+                          PUT_IF(r->kind != RULING_OTHER, "is_appealable", r->is_appealable),
+                          PUT_IF_ANY("appeal_by", json_of_date_if_any(r->appeal_by)),
+                          PUT_IF_ANY("appealed_on", json_of_date_if_any(r->appealed_on)),
+                          PUT("is_appealed", r->is_appealed), PUT("is_moved", is_moved));
+}

@@ -1,0 +1,68 @@
+/* The input form for what a judgment or settlement orders (its operative part, 判项). Both judges
+ * and the bank's officers use it. The fields about one party are `liable.N`, `max.N` and
+ * `max_principal.N`, where N is the party's position among the suit's participants. */
+#pragma once
+#include "app/form/input_form.h"
+#include "litigation/judged/judgment_orders.h"
+
+enum {
+    OPERATIVE_OTHER_MAX =
+        2000 /* The most characters in the free text for a decision's other orders. */
+};
+/* The options of the field `fee_direct`, which says whether the defendant pays the court fee to the
+ * court or directly to the plaintiff. A form without that field means the plaintiff. */
+#define FEE_TO_COURT     "向法院交纳"
+#define FEE_TO_PLAINTIFF "直接向原告支付"
+
+struct judgment_form_defendant {
+    int            party_position;
+    const char    *name, *key;
+    /* The liability for which this defendant was sued. With LIABLE_UNNAMED, the form offers every
+     * kind. */
+    enum liability sued_as;
+};
+
+/* The inputs from which the form for a decision's operative part is built. All pointers are
+ * borrowed. */
+struct judgment_orders_form {
+    enum decision_document_kind document_kind;
+    int32_t                     decided_on;
+    /* The number of days in a year for calculating interest, unless the user enters another. */
+    int                         day_base;
+    /* True if the form may offer further interest at the loan contract's rates. */
+    bool                        has_contract_rates;
+    /* The caller's fields for the court fee, shown after the awarded sums. The form reads the
+     * answer to `fee`, and those to `fee_total` and `fee_direct` if they exist. */
+    const struct form_field    *fee_fields;
+    const char                 *other_hint;
+    const json_t               *initial_values; /* the fields' initial values, by key */
+    struct {
+        struct judgment_form_defendant *all;
+        size_t                          n;
+    } defendants;
+};
+
+/* Adds the fields for a decision's operative part to the form (form_declare_and_read_field). The
+ * caller may add more. */
+void judgment_form_declare_fields(struct form *form, const struct judgment_orders_form *f);
+/* Builds the operative part from form->values; call it after judgment_form_declare_fields. Adds to
+ * form->errors each field that contradicts the others. The result is valid only if
+ * form_finish_and_report_errors succeeds, and borrows from the form and the pool. If interest runs
+ * "as in the contract", the result lists no rates in `continuing_interest`. */
+struct judgment_orders judgment_form_read_orders(struct form                       *form,
+                                                 const struct judgment_orders_form *f,
+                                                 struct memory_pool                *pool);
+
+/* Converts an operative part back to the form's answers, as the inverse of
+ * judgment_form_read_orders. Returns a new object, or NULL if out of memory. */
+json_t *judgment_orders_to_form_answers(const struct judgment_orders *p);
+/* judgment_form_set_rate_answers replaces the form's answers about the interest rates that the
+ * decision names. judgment_form_set_party_answers replaces those about one party's liability. */
+void judgment_form_set_rate_answers(struct continuing_interest_list list, struct awarded_sums sums,
+                                    json_t *answers);
+void judgment_form_set_party_answers(const struct liable_party *party, json_t *answers);
+
+/* The key of a form field that concerns one party, such as "liable.2". */
+struct party_form_field_key {
+    char key[40];
+} judgment_form_party_field_key(const char *name, int party_position);

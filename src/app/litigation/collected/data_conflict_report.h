@@ -1,0 +1,69 @@
+/* Builds a screening result for a conflict between the bank's records and data collected from other
+ * systems. It gathers each source's masked value, both as a sentence and as rows for the web UI. */
+#pragma once
+#include "app/litigation/screening_results.h"
+#include "app/loan/loan_facts_from_records.h"
+#include "app/record/robot_collected_data.h"
+#include "compliance/masking.h"
+
+struct data_conflict {
+    enum screening_finding_code id;
+    bool       is_warning_only; /* only warn, even if such a conflict normally blocks the suit */
+    enum mask  mask;
+    /* The message about the conflict. The caller starts it by naming what differs. */
+    struct buf message;
+    /* The conflicting values as [{"value","source"}]; NULL until one is added. */
+    json_t    *values;
+    struct buf first_masked; /* The masked value from the first system compared. */
+    /* The conflicting values still look different once personal data is masked. */
+    bool       differs_after_masking;
+};
+void data_conflict_fini(struct data_conflict *c); /* Frees the conflict. Use with DEFER. */
+
+/* Adds one source's value to the conflict; an empty value means that the source has none. Takes
+ * ownership of `source`. The value is masked, except that the web UI gets addresses in full,
+ * because staff must choose the right one. */
+enum gz_err data_conflict_add_source_value(struct data_conflict *c, struct bytes value,
+                                           json_t *source);
+/* Adds the conflict to `out` as a screening result. `remedy` is advice such as "请…"; NULL uses the
+ * rule's default. */
+enum gz_err data_conflict_add_to_screening(struct screening_results *out, struct data_conflict *c,
+                                           const char *remedy);
+
+typedef bool (*conflict_equality_test)(struct bytes recorded, struct bytes external);
+
+/* Whether another system's value is outdated: the recorded field has been corrected, and `external`
+ * is still the value from before. If the field was originally empty, any value counts as
+ * outdated. */
+bool external_value_is_outdated(const struct loan_facts *f, const struct voucher_record *r,
+                                const char *field, struct bytes external,
+                                conflict_equality_test is_same);
+
+/* The advice to staff when another system still has a value from before a correction. Such a
+ * conflict gives only a warning. */
+extern const char conflict_outdated_remedy[];
+
+/* Describes one of the loan's records as a source for data_conflict_add_source_value. Returns a new
+ * reference.
+ */
+json_t *record_as_conflict_source_json(const struct loan_facts *f, const struct voucher_record *r);
+/* Returns the named value from one set of values collected from another system or a scan. The
+ * result is empty if the value is missing or `name` is NULL. */
+struct bytes collected_value_by_name(const json_t *value_set, const char *name);
+
+/* Compares the loan's amount, terms, guarantors, repayments, files and state with the data that
+ * robots have collected from the bank's other systems. */
+enum gz_err compare_loan_with_collected_data(const struct loan_facts *f, const json_t *suit,
+                                             const json_t             *collected,
+                                             struct screening_results *out);
+/* Compares the loan notes' amounts and dates in the records with those in the bank's loan ledger,
+ * and reports notes that only one of the two has. */
+enum gz_err compare_notes_with_loan_ledger(const struct loan_facts *f, const json_t *suit,
+                                           const json_t             *collected_value_sets,
+                                           struct screening_results *out);
+/* Compares the kinds of security (guarantee, mortgage, pledge) in the records with those in the
+ * bank's loan ledger. Call this last: it skips guarantees if a conflict about the guarantors' names
+ * is already reported. */
+enum gz_err compare_security_with_loan_ledger(const struct loan_facts *f, const json_t *suit,
+                                              const json_t             *collected,
+                                              struct screening_results *out);

@@ -1,0 +1,16 @@
+/* Combines the data about a loan that comes from outside its core records: what RPA robots have
+ * collected (app/record/robot_collected_data.h), and OCR results of scans
+ * (record_scan_as_evidence.h), which staff have confirmed where in doubt. */
+#pragma once
+#include "app/litigation/litigation_context.h"
+#include "app/loan/loan_facts_from_records.h"
+
+/* Sets *collected to the data that robots and scans have supplied about the loan, as a new
+ * reference, or to NULL if there is none. The data is a list of value sets ("cards"). Sets from
+ * scans come last, so that they take precedence; their "record" is the scan's evidence number. */
+enum gz_err loan_collected_data_read(const struct litigation_context *l, const struct loan_facts *f,
+                                     json_t **collected);
+/* Appends the OCR values of the loan's recorded scans to the array, as one set of values per
+ * identity card or business licence. */
+enum gz_err scans_add_to_collected_data(const struct suit_vocabulary *terms,
+                                        const struct loan_facts *f, json_t *value_sets);

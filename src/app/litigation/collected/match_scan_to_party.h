@@ -1,0 +1,48 @@
+/* Determines whom a scanned document belongs to, and whether it matches the loan's records. It does
+ * no I/O. */
+#pragma once
+#include <jansson.h>
+
+#include "app/loan/collected_page_data.h"
+#include "app/loan/loan_facts_from_records.h"
+
+/* The person or firm that a scan is about. The texts are borrowed from the loan's facts. If no
+ * party matches the document, the subject is the borrower and the result is a mismatch, so the scan
+ * proves nothing about the borrower. */
+struct scan_subject {
+    struct bytes name, id_number, credit_code;
+    const char *match_result; /* 通过 (match), 不通过 (mismatch) or 未比对 (not compared) */
+    const char *confirmation_reason; /* why a person has to confirm the scan; NULL: no need */
+};
+/* Finds whom a scan belongs to, and whether it matches the loan's records. The OCR result is in the
+ * JSON format of recognition.h. */
+struct scan_subject scan_match_to_party(const struct loan_facts *f, const json_t *ocr_result);
+
+/* Returns the text of the OCR field with this name, or "". */
+const char                  *scan_ocr_field_text(const json_t *ocr_result, const char *name);
+/* Returns the loan's party whose number and name match a scanned identity card or business licence,
+ * or NULL. Names may differ in rare Chinese characters. `texts` has the OCR values as {name:
+ * text}. */
+const struct voucher_record *scan_find_document_holder(const struct loan_facts             *f,
+                                                       const struct identity_document_type *c,
+                                                       const json_t                        *texts);
+/* Appends a sentence about each further document in a scanned file, saying where it is and whose it
+ * is. */
+enum gz_err scan_describe_extra_documents(const struct loan_facts *f, const json_t *ocr_result,
+                                          struct buf *out);
+
+/* find_identity_image_record finds the newest image of the identity card or business licence with
+ * this number, or returns NULL. An image recorded with the loan is preferred to one scanned for the
+ * suit. */
+enum identity_document_owner_kind { IMAGE_OF_PERSON, IMAGE_OF_FIRM };
+const struct voucher_record *find_identity_image_record(const struct loan_facts          *f,
+                                                        enum identity_document_owner_kind owner,
+                                                        struct bytes                      number);
+/* Whether an OCR error may explain a missing identity document: some party has no image of one, and
+ * a recorded image matches nobody. */
+bool                         identity_scan_may_be_misread(const struct loan_facts          *f,
+                                                          enum identity_document_owner_kind owner);
+/* Whether `r` is a scan's record of this kind that no later record has superseded. A scan is
+ * recorded as image.recognition or case.scan, and either kind can supersede the other. */
+bool scan_record_is_current(const struct loan_facts *f, const struct voucher_record *r,
+                            const char *kind);

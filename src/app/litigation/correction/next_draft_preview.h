@@ -1,0 +1,40 @@
+/* A preview of the suit as it would be drafted now, without the amounts claimed. Staff see it while
+ * they make corrections. It includes records that the courts have not cosigned yet, so never print
+ * it. */
+#pragma once
+#include "app/litigation/litigation_context.h"
+#include "app/litigation/suit/lazy_loaded_suit.h"
+#include "app/loan/loan_facts_from_records.h"
+
+struct next_draft_preview {
+    struct loan_facts facts;
+    struct date       today;
+    json_t           *corrections, *collected /* may be NULL */, *costs;
+    /* The suit as it would be drafted now, or NULL if it cannot be composed. It lists only the
+     * evidence that staff have named. */
+    json_t           *suit;
+    json_t           *last_draft; /* the last drafted suit, or NULL */
+};
+void next_draft_preview_fini(struct next_draft_preview *m); /* Wipes and frees. Use with DEFER. */
+/* Loads the loan with this handle and composes its suit. If the loan is too large, the result has
+ * neither records nor a suit. `loaded` is a suit that the caller has already loaded, to avoid
+ * reading it again, or NULL. */
+enum gz_err next_draft_preview_open(const struct litigation_context *l, const char *handle,
+                                    struct loaded_suit *loaded, struct date today,
+                                    struct next_draft_preview *out);
+
+/* Finds a defendant by defendant_id_number_or_name or by name. Borrowed; NULL if there is none. */
+json_t *next_draft_find_defendant(const struct next_draft_preview *m, const char *key);
+/* Returns a JSON field of the defendant, or of the suit if `defendant` is NULL. If the field is
+ * missing, it is taken from the last draft, which may hold an answer given for that draft alone.
+ * The result is borrowed, or NULL. */
+json_t *next_draft_field_value(const struct next_draft_preview *m, const json_t *defendant,
+                               const char *member);
+/* Returns the loan.party record from which the defendant comes, or NULL. */
+const struct voucher_record *next_draft_party_record(const struct next_draft_preview *m,
+                                                     const json_t                    *defendant);
+/* Returns the current value that the correction form in `act` ({"form","part"?,"party"?}) would
+ * overwrite. The page sends it back, so that nobody overwrites a value they have not seen. The
+ * result is borrowed. It is JSON null if there is no value yet, and NULL if the form replaces no
+ * single value. */
+json_t *next_draft_value_to_overwrite(const struct next_draft_preview *m, const json_t *act);

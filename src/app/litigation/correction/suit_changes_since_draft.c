@@ -1,0 +1,614 @@
+#include "app/litigation/correction/suit_changes_since_draft.h"
+
+#include <stdlib.h>
+
+#include "app/litigation/collected/load_robot_and_scan_data.h"
+#include "app/litigation/correction/correction_history.h"
+#include "app/litigation/correction/loan_snapshot_diff.h"
+#include "app/litigation/draft/screen_adverse_records.h"
+#include "app/litigation/history/suit_judgment_state.h"
+#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/settings/suit_settings.h"
+#include "app/litigation/settings_shelf.h"
+#include "app/litigation/suit/records_cited_by_exhibit.h"
+#include "app/litigation/suit/compose_suit.h"
+#include "app/litigation/suit/suit_manual_edits.h"
+#include "app/litigation/suit/rebuild_suit_from_filing.h"
+#include "base/beijing.h"
+#include "base/heap_cleanup.h"
+#include "base/refusal.h"
+#include "base/wiped_buf.h"
+#include "host/host.h"
+#include "host/json_path.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "store/evidence/matter.h"
+#include "store/litigation/manual_suit_edit.h"
+#include "store/litigation/newest_loan_record.h"
+#include "store/litigation/loan_settlement_row.h"
+
+enum { RECORDS_NAMED_MAX = 12 };
+
+void suit_changes_fini(struct suit_changes *c)
+{
+    json_decref(c->rows);
+    json_decref(c->text_changes);
+    json_decref(c->records);
+    json_decref(c->repayments);
+    json_decref(c->borrower);
+    *c = (struct suit_changes){0};
+}
+
+/* --- loading the loan as it was at one moment ------------------------------------------------- */
+
+/* The inputs for finding what has changed since a suit was drafted. The suit is composed from them
+ * twice: as it was then, and as it is now. */
+struct suit_change_search {
+    const struct litigation_context *l;
+    struct loaded_suit              *suit;
+    struct matter                    matter;
+    struct date                      cutoff, today;
+    /* The drafted suit, and the loan calculation stored with it (may be NULL). */
+    json_t                          *draft, *stored_calculation;
+    json_t                          *corrections;
+    bool                             is_since_draft;
+    /* The draft must be checked against the whole loan, even if no record is new. */
+    bool                             needs_full_recheck;
+    /* An older release made the draft, without checking for failed identity checks and undelivered
+     * notices. */
+    bool                             is_unscreened;
+    /* The settings under which the suit was drafted, if their change since then may outdate the
+     * draft. Otherwise NULL. */
+    const json_t                    *older_settings;
+};
+static void suit_change_search_fini(struct suit_change_search *x)
+{
+    json_decref(x->stored_calculation);
+    json_decref(x->corrections);
+}
+
+static bool is_loan_data_fault(enum gz_err e)
+{
+    return e == GZ_MISSING || e == GZ_MALFORMED || e == GZ_LIMIT;
+}
+
+static bool is_effective_repayment(const struct loan_entry *e)
+{
+    return e->kind == LOAN_KIND_REPAYMENT &&
+           (e->use == LOAN_USE_COUNTS || e->use == LOAN_USE_AFTER_CALCULATION_DATE);
+}
+
+/* Returns the day after the last repayment, or `earliest` if that is later. A claim must cover
+ * every repayment. */
+static struct date day_after_last_repayment(const struct loan_calc_result *calculation,
+                                            struct date                    earliest)
+{
+    int64_t day = date_to_days(earliest);
+    for (const struct loan_entry *e = calculation->entries;
+         e < calculation->entries + calculation->entries_n; e++)
+        if (is_effective_repayment(e) && e->day >= day) day = e->day + 1;
+    return date_of_days(day);
+}
+
+/* Loads the loan as it was at the record `seq`, and composes its suit. Parties and contract are
+ * composed even if there is no claim. GZ_LIMIT: the loan is too large. */
+static enum gz_err read_loan_state_at_seq(const struct suit_change_search *x, uint64_t seq,
+                                          const json_t *settings, struct loan_snapshot *out)
+{
+    const struct litigation_context *l = x->l;
+    DEFER(json_unref) json_t        *collected = NULL;
+    TRY(loan_facts_read_up_to_record(l->bank, l->db, bytes_str(x->matter.handle), seq,
+                                     &out->facts));
+    const json_t *terms = suit_settings_interest_rules(l->settings, &out->facts);
+    TRY(loan_claim_calculate(&out->facts, terms, x->today, &out->claim_today));
+    enum gz_err e = loan_claim_calculate_with_json(
+        &out->facts, terms, day_after_last_repayment(&out->claim_today.calculation, x->cutoff),
+        json_path_get(x->draft, "claim/costs"), &out->claim, &out->failure_reason);
+    out->claim_sums = json_incref(out->claim.result_json);
+    if (e == GZ_OK) e = loan_collected_data_read(l, &out->facts, &collected);
+    if (e == GZ_OK)
+        e = suit_compose(&out->facts, &out->claim, settings, collected,
+                         &(struct suit_staff_input){.edits = x->corrections}, x->cutoff, &out->suit,
+                         &out->failure_reason);
+    return is_loan_data_fault(e) ? GZ_OK : e;
+}
+
+/* --- finding why the draft is outdated -------------------------------------------------------- */
+
+static enum gz_err add_suit_blocker_row(const struct loan_screening_result *f,
+                                        struct suit_changes                *out)
+{
+    DEFER(wiped_buf_fini) struct buf message = {0};
+    out->reasons |= CHANGE_NEWLY_BLOCKED;
+    if (f->code == SCREENING_LOAN_ASSIGNED) out->reasons |= CHANGE_SOLD;
+    if (f->code == SCREENING_LOAN_PARTY_GONE) out->reasons |= CHANGE_PARTY_CEASED;
+    if (f->code == SCREENING_LOAN_BANKRUPTCY || f->code == SCREENING_LOAN_PARTY_BANKRUPT)
+        out->reasons |= CHANGE_BANKRUPT;
+    TRY(screening_finding_append_message(f->code, f->message_args, &message));
+    return loan_diff_add_suit_blocker_row(screening_finding_definition_of(f->code)->title,
+                                          buf_bytes(&message), out->rows);
+}
+
+/* Adds a row for each screening result that blocks the suit today but was not in the earlier
+ * calculation. */
+static enum gz_err add_new_suit_blocker_rows(const struct loan_claim *now,
+                                             const json_t            *earlier_calculation,
+                                             struct suit_changes     *out)
+{
+    DEFER(free_pointer_at) bool *is_new = calloc(now->calculation.findings_n + 1, sizeof *is_new);
+    struct loan_changes_since_draft since;
+    if (is_new == NULL) return GZ_MEMORY;
+    TRY(loan_claim_changes_since_snapshot(now, earlier_calculation, &since, is_new));
+    for (size_t i = 0; !since.are_records_unchanged && i < now->calculation.findings_n; i++)
+        if (is_new[i]) TRY(add_suit_blocker_row(&now->calculation.findings[i], out));
+    return GZ_OK;
+}
+
+static unsigned suit_change_reasons_from_claim_changes(unsigned claim_change_bits)
+{
+    static const unsigned same[][2] = {{LOAN_CHANGE_SETTLED, CHANGE_SETTLED},
+                                       {LOAN_CHANGE_PARTIES, CHANGE_PARTY},
+                                       {LOAN_CHANGE_AMOUNTS, CHANGE_AMOUNTS},
+                                       {LOAN_CHANGE_REPAID, CHANGE_PAID}};
+    unsigned              reasons = 0;
+    for (size_t i = 0; i < COUNT_OF(same); i++)
+        if ((claim_change_bits & same[i][0]) != 0) reasons |= same[i][1];
+    return reasons;
+}
+
+static enum gz_err compare_with_stored_calculation(const json_t               *stored_calculation,
+                                                   const struct loan_snapshot *now,
+                                                   struct suit_changes        *out)
+{
+    struct loan_changes_since_draft since;
+    TRY(loan_claim_changes_since_snapshot(&now->claim_today, stored_calculation, &since, NULL));
+    out->reasons |= suit_change_reasons_from_claim_changes(since.change_kinds);
+    return (since.change_kinds & LOAN_CHANGE_NEWLY_BLOCKED) == 0
+               ? GZ_OK
+               : add_new_suit_blocker_rows(&now->claim_today, stored_calculation, out);
+}
+
+/* Finds out why a draft without a stored calculation is outdated, by recalculating it from the
+ * earlier records. A reason that already applied to those records was dealt with at drafting, and
+ * is not reported. */
+static enum gz_err find_outdated_reasons_by_recalculation(const struct suit_change_search *x,
+                                                          const struct loan_snapshot      *then,
+                                                          const struct loan_snapshot      *now,
+                                                          struct suit_changes             *out)
+{
+    DEFER(loan_claim_fini) struct loan_claim first = {0};
+    struct loan_changes_since_draft          before, since;
+    TRY(loan_claim_calculate(&then->facts,
+                             suit_settings_interest_rules(x->l->settings, &then->facts), x->cutoff,
+                             &first));
+    DEFER(json_unref)
+    json_t *kept = loan_claim_encode_snapshot(&first),
+           *known = loan_claim_encode_snapshot(&then->claim_today);
+    if (kept == NULL || known == NULL) return GZ_MEMORY;
+    TRY(loan_claim_changes_since_snapshot(&then->claim_today, kept, &before, NULL));
+    TRY(loan_claim_changes_since_snapshot(&now->claim_today, kept, &since, NULL));
+    unsigned new_reasons = since.change_kinds & ~(unsigned)LOAN_CHANGE_REPAID;
+    if (since.repaid_since != before.repaid_since) new_reasons |= LOAN_CHANGE_REPAID;
+    if (then->claim_today.calculation.default_status == LOAN_IN_ORDER)
+        new_reasons &= ~(unsigned)LOAN_CHANGE_SETTLED;
+    if (first.notes_n == 0 && !since.has_recalculated)
+        new_reasons &= ~(unsigned)LOAN_CHANGE_AMOUNTS;
+    out->reasons |= suit_change_reasons_from_claim_changes(new_reasons);
+    return add_new_suit_blocker_rows(&now->claim_today, known, out);
+}
+
+static bool is_screening_result_overridden(const struct screening_results *results,
+                                           enum screening_finding_code     code)
+{
+    const struct screening_result *found = screening_results_find(results, code);
+    return found != NULL && found->override_reason != NULL;
+}
+
+/* For a draft that was calculated under other rules than today's, adds the screening results that
+ * would block a new draft and that nobody has overridden. */
+static enum gz_err add_suit_blockers_not_overridden(const struct suit_change_search *x,
+                                                    const struct loan_calc_result   *calculation,
+                                                    struct suit_changes             *out)
+{
+    DEFER(screening_results_fini) struct screening_results decided = {0};
+    TRY(loaded_suit_read_pre_suit_checks(x->suit, &decided));
+    for (const struct loan_screening_result *f = calculation->findings;
+         f < calculation->findings + calculation->findings_n; f++)
+        if (loan_screening_result_is_new_blocker(f, &(struct loan_result_at_drafting){0}) &&
+            !is_screening_result_overridden(&decided, f->code))
+            TRY(add_suit_blocker_row(f, out));
+    return GZ_OK;
+}
+
+/* Adds a blocking row for each adverse record, such as a failed identity check, unless it is among
+ * the records in `screened` (may be NULL). */
+static enum gz_err add_new_adverse_records(const struct loan_facts    *screened,
+                                           const struct loan_snapshot *now,
+                                           struct suit_changes        *out)
+{
+    DEFER(screening_results_fini) struct screening_results found = {0};
+    if (now->suit == NULL) return GZ_OK;
+    TRY(screen_adverse_records(&now->facts, &now->claim, now->suit, &found));
+    POOL_EACH(one, found) {
+        const char *record = json_string_value(json_array_get(one->records, 0));
+        if (record == NULL || (screened != NULL &&
+                               loan_record_by_evidence_number(screened, bytes_str(record)) != NULL))
+            continue;
+        out->reasons |= CHANGE_NEWLY_BLOCKED;
+        TRY(loan_diff_add_suit_blocker_row(screening_finding_definition_of(one->id)->title,
+                                           bytes_str(one->reason), out->rows));
+    }
+    return GZ_OK;
+}
+
+static bool draft_claims_more_than_owed(const json_t *drafted_sums, const json_t *current_sums)
+{
+    struct money claimed = {0}, owed = {0};
+    (void)(money_decode(json_member_bytes(drafted_sums, "total"), &claimed) == GZ_OK);
+    (void)(money_decode(json_member_bytes(current_sums, "total"), &owed) == GZ_OK);
+    return money_fen(claimed) - money_fen(owed) > LOAN_LITTLE_FEN;
+}
+
+/* --- listing the differences since the draft -------------------------------------------------- */
+
+static enum gz_err list_new_records_since_draft(const struct loan_snapshot *then,
+                                                const struct loan_snapshot *now,
+                                                struct suit_changes        *out)
+{
+    const struct loan_calc_result *a = &now->claim_today.calculation;
+    for (size_t i = then->facts.rows.records_n; i < a->entries_n; i++) {
+        const struct loan_entry     *e = &a->entries[i];
+        const struct voucher_record *r = loan_claim_record_of_entry(&now->claim_today, e);
+        struct date                  day;
+        if ((!bytes_starts(r->kind, BYTES_LIT("loan.")) && r->corrects.n == 0) ||
+            loan_parse_beijing_date(loan_field_value(&now->facts, r, "occurred_at"), &day) != GZ_OK)
+            continue;
+        if (is_effective_repayment(e) &&
+            (out->first_paid_on.year == 0 || e->day < date_to_days(out->first_paid_on)))
+            out->first_paid_on = day;
+        if (json_array_size(out->records) == RECORDS_NAMED_MAX) json_array_remove(out->records, 0);
+        if (bytes_starts(r->kind, BYTES_LIT("loan.repayment")))
+            TRY(json_append(out->repayments, json_of_bytes(r->id)));
+        if (json_array_size(out->repayments) > RECORDS_NAMED_MAX)
+            json_array_remove(out->repayments, 0);
+        json_t *amount =
+            is_effective_repayment(e)
+                ? json_of_money(money_of_fen(loan_sums_total(loan_sums_of_repayment(e))))
+                : NULL;
+        json_t *row =
+            json_pack("{s:o, s:o, s:o, s:o, s:o, s:o*}", "id", json_of_bytes(r->id), "event",
+                      json_of_bytes(r->event), "kind", json_of_bytes(r->kind), "record",
+                      json_of_bytes(r->kind_label), "on", json_of_date(day), "amount", amount);
+        TRY(json_append(out->records, row));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err add_text_change_row(struct suit_changes *out, json_t *row)
+{
+    if (out->text_changes == NULL) out->text_changes = json_array();
+    return json_array_append(out->text_changes, row) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* Adds a row for each difference between the loan as it was and as it is now. A corrected sum is
+ * reported through its effect on the claim, so it does not also count as a change of the documents'
+ * text. */
+static enum gz_err add_all_difference_rows(const struct loan_snapshot *then,
+                                           const struct loan_snapshot *now,
+                                           struct suit_changes        *out)
+{
+    const size_t before = json_array_size(out->rows);
+    TRY(loan_snapshot_diff_court_documents(then, now, out->rows));
+    for (size_t i = before; i < json_array_size(out->rows); i++)
+        TRY(add_text_change_row(out, json_array_get(out->rows, i)));
+    const bool has_rows = json_array_size(out->rows) > before;
+    if (has_rows && (out->reasons & (CHANGE_SETTLED | CHANGE_PARTY | CHANGE_AMOUNTS)) == 0)
+        out->reasons |= CHANGE_DOCUMENTS;
+    if (!has_rows && (out->reasons & CHANGE_PARTY) != 0)
+        TRY(loan_snapshot_diff_parties(then, now, out->rows));
+    if (now->failure_reason.n > 0 &&
+        !bytes_eq(buf_bytes(&now->failure_reason), buf_bytes(&then->failure_reason))) {
+        out->reasons |= CHANGE_NEWLY_BLOCKED;
+        TRY(loan_diff_add_suit_blocker_row("不能起草", buf_bytes(&now->failure_reason), out->rows));
+    }
+    if ((out->reasons & (CHANGE_SETTLED | CHANGE_AMOUNTS | CHANGE_PAID)) == 0) return GZ_OK;
+    return loan_snapshot_diff_sums_owed(then, now, out->rows);
+}
+
+static enum gz_err compare_loan_then_and_now(const struct suit_change_search *x, uint64_t seq,
+                                             struct suit_changes *out)
+{
+    DEFER(loan_snapshot_fini) struct loan_snapshot then = {0}, now = {0};
+    DEFER(json_unref) json_t                      *summary = json_object();
+    TRY(read_loan_state_at_seq(
+        x, seq, x->older_settings != NULL ? x->older_settings : x->l->settings, &then));
+    TRY(read_loan_state_at_seq(x, out->seq, x->l->settings, &now));
+    if (x->is_since_draft) {
+        json_decref(then.claim_sums);
+        then.claim_sums = json_incref(json_object_get(x->draft, "result"));
+    }
+    TRY(x->stored_calculation != NULL
+            ? compare_with_stored_calculation(x->stored_calculation, &now, out)
+            : find_outdated_reasons_by_recalculation(x, &then, &now, out));
+    if (x->needs_full_recheck && draft_claims_more_than_owed(then.claim_sums, now.claim_sums))
+        out->reasons |= CHANGE_AMOUNTS;
+    if (x->needs_full_recheck)
+        TRY(add_suit_blockers_not_overridden(x, &now.claim_today.calculation, out));
+    TRY(add_new_adverse_records(x->is_unscreened ? NULL : &then.facts, &now, out));
+    /* Repayments count only from the next day, but a loan that was brought up to date today is
+     * reported as settled at once. */
+    if (out->reasons != 0 && now.claim.calculation.default_status == LOAN_IN_ORDER &&
+        (x->is_since_draft || then.claim.calculation.default_status != LOAN_IN_ORDER))
+        out->reasons |= CHANGE_SETTLED;
+    TRY(add_all_difference_rows(&then, &now, out));
+    suit_copy_summary_fields(summary, now.suit);
+    out->borrower = json_incref(json_object_get(summary, "borrower"));
+    out->is_settled = (out->reasons & CHANGE_SETTLED) != 0;
+    return list_new_records_since_draft(&then, &now, out);
+}
+
+/* Decides whether to recheck the draft against the whole loan although no record is new. That is
+ * needed if the lender's interest rules have changed, or if an earlier release made the draft and
+ * may have overlooked records. Rechecks normally stop once the suit is sent to a court. They go on
+ * for an earlier release's draft whose loan is split over several joined matters (series of
+ * records). */
+static enum gz_err decide_if_draft_needs_full_recheck(struct suit_change_search       *x,
+                                                      const struct newest_loan_record *newest)
+{
+    const struct suit_filings *filings;
+    const bool                 has_same_terms =
+        x->stored_calculation != NULL &&
+        suit_settings_pop_rules_and_check_same(x->l->settings, x->stored_calculation);
+    if (has_same_terms || x->suit->row->state == SUIT_DROPPED) return GZ_OK;
+    TRY(loaded_suit_get_filings_of_kinds(x->suit, 1u << FILING_OF_SUIT, &filings));
+    x->needs_full_recheck = filing_is_unsent(&filings->first_instance->row) ||
+                            (x->stored_calculation == NULL && newest->is_merged_loan);
+    return GZ_OK;
+}
+
+/* Flags a draft that an earlier version of the program made without looking for failed identity
+ * checks and returned notices. Such a draft is screened for them until it is sent to a court. */
+static enum gz_err flag_draft_lacking_adverse_screening(struct suit_change_search *x)
+{
+    const struct suit_filings *filings;
+    const bool is_screened = json_object_del(x->stored_calculation, ADVERSE_SCREENED_MEMBER) == 0;
+    if (is_screened || x->suit->row->state == SUIT_DROPPED) return GZ_OK;
+    TRY(loaded_suit_get_filings_of_kinds(x->suit, 1u << FILING_OF_SUIT, &filings));
+    x->is_unscreened = filing_is_unsent(&filings->first_instance->row);
+    return GZ_OK;
+}
+
+static enum gz_err screen_old_draft_for_adverse_records(const struct suit_change_search *x,
+                                                        struct suit_changes             *out)
+{
+    DEFER(loan_snapshot_fini) struct loan_snapshot now = {0};
+    TRY(read_loan_state_at_seq(x, out->seq, x->l->settings, &now));
+    return add_new_adverse_records(NULL, &now, out);
+}
+
+/* Finds the settings under which the suit was drafted, if they have changed since. Changed
+ * settings, such as a new agent or address, outdate only a suit that is not sent yet, or for which
+ * the court has requested a supplement. */
+static enum gz_err find_settings_used_for_draft(struct suit_change_search *x)
+{
+    const struct suit_filings *filings;
+    const size_t number = suit_settings_pop_version_from_snapshot(x->stored_calculation);
+    if (number >= settings_version_number(x->l->settings) || x->suit->row->state == SUIT_DROPPED)
+        return GZ_OK;
+    TRY(loaded_suit_get_filings_of_kinds(x->suit, 1u << FILING_OF_SUIT, &filings));
+    if (filing_is_unsent(&filings->first_instance->row) ||
+        filings->first_instance->status.progress.state == COURT_SUPPLEMENT_DUE)
+        x->older_settings = settings_at_version(x->l->settings_store, number);
+    return GZ_OK;
+}
+
+static enum gz_err load_draft_for_change_search(const struct suit *s, struct suit_change_search *x)
+{
+    TRY(loaded_suit_get_json(x->suit, &x->draft));
+    const char *cutoff = json_string_value(json_path_get(x->draft, "claim/cutoff"));
+    if (cutoff == NULL || suit_is_rebuilt_from_filing(x->draft)) return GZ_MISSING;
+    TRY(date_decode(bytes_str(cutoff), &x->cutoff));
+    x->today = date_in_beijing(clock_now());
+    if (date_to_days(x->today) < date_to_days(x->cutoff)) x->today = x->cutoff;
+    TRY(suit_manual_edits_read(x->l->bank, x->l->db, s->matter_id, &x->corrections));
+    return matter_get_id(x->l->db, s->matter_id, &x->matter);
+}
+
+static enum gz_err find_suit_changes(const struct litigation_context *l, struct loaded_suit *s,
+                                     uint64_t seq, bool is_since_draft, struct suit_changes *out)
+{
+    DEFER(suit_change_search_fini)
+    struct suit_change_search x = {.l = l, .suit = s, .is_since_draft = is_since_draft};
+    DEFER(suit_changes_fini) struct suit_changes c = {0};
+    struct newest_loan_record                    newest;
+    TRY(newest_suit_relevant_record_after(l->db, s->row->matter_id, seq, &newest));
+    *out = (struct suit_changes){.seq = newest.seq == 0 ? seq : newest.seq};
+    if (is_since_draft) TRY(loaded_suit_read_claim_calculation(s, &x.stored_calculation));
+    if (is_since_draft) TRY(decide_if_draft_needs_full_recheck(&x, &newest));
+    if (is_since_draft) TRY(find_settings_used_for_draft(&x));
+    if (is_since_draft) TRY(flag_draft_lacking_adverse_screening(&x));
+    const bool may_differ = newest.seq != 0 || x.needs_full_recheck || x.older_settings != NULL;
+    if (seq == 0 || (!may_differ && !x.is_unscreened)) return GZ_OK;
+    enum gz_err e = load_draft_for_change_search(s->row, &x);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    c = (struct suit_changes){
+        .rows = json_array(), .records = json_array(), .repayments = json_array(), .seq = out->seq};
+    e = may_differ ? compare_loan_then_and_now(&x, seq, &c)
+                   : screen_old_draft_for_adverse_records(&x, &c);
+    if (e == GZ_LIMIT) {
+        c.reasons = CHANGE_NEWLY_BLOCKED;
+        e = loan_diff_add_suit_blocker_row("不能起草", bytes_str("记录或借据过多，无法核对"),
+                                           c.rows);
+    }
+    if (e != GZ_OK || json_array_size(c.rows) == 0) return e;
+    *out = c;
+    c = (struct suit_changes){0};
+    return GZ_OK;
+}
+
+/* Returns the history rows (correction_history.h) of the corrections that the draft does not
+ * include. If the draft does not say which correction it saw last, returns those made after it was
+ * drafted. */
+static enum gz_err read_corrections_since_draft(const struct litigation_context *l,
+                                                struct loaded_suit *s, json_t **rows)
+{
+    DEFER(suit_edits_fini) struct suit_edits kept = {0};
+    DEFER(json_unref) json_t                *corrections = NULL;
+    int64_t                                  last = 0;
+    TRY(manual_suit_edit_newest_id(l->db, s->row->matter_id, &last));
+    if (last != 0) TRY(loaded_suit_read_manual_edits(s, &kept));
+    if (last <= kept.last_edit_id) return GZ_OK;
+    TRY(suit_manual_edits_read(l->bank, l->db, s->row->matter_id, &corrections));
+    while (json_integer_value(json_path_get(corrections, "0/id")) <= kept.last_edit_id)
+        if (json_array_remove(corrections, 0) != 0) break;
+    return correction_history_list(l->db, NULL, corrections,
+                                   kept.stored == NULL ? s->row->drafted_ms : 0, rows);
+}
+
+static json_t *display_text_or_none(const json_t *row, const char *member)
+{
+    const char *text = json_member_str(row, member);
+    return json_string(text[0] == 0 ? "（无）" : text);
+}
+
+static enum gz_err add_corrections_since_draft(const struct litigation_context *l,
+                                               struct loaded_suit *s, struct suit_changes *out)
+{
+    DEFER(json_unref) json_t *story = NULL;
+    TRY(read_corrections_since_draft(l, s, &story));
+    JSON_EACH(entry, story) {
+        if (out->rows == NULL) out->rows = json_array();
+        if (out->records == NULL) out->records = json_array();
+        json_t *row = json_pack("{s:O, s:O*, s:o, s:o}", "what", json_object_get(entry, "name"),
+                                "topic", json_object_get(entry, "topic"), "before",
+                                display_text_or_none(entry, "before"), "after",
+                                display_text_or_none(entry, "after"));
+        TRY(json_append(out->rows, row));
+        TRY(add_text_change_row(out, row));
+        out->reasons |= CHANGE_DOCUMENTS;
+        out->is_corrected = true;
+    }
+    return GZ_OK;
+}
+
+/* Discards the changes found since the draft if a court has decided the suit. Nothing can be
+ * amended or withdrawn then, and payments count against the judgment. */
+static enum gz_err clear_changes_if_suit_decided(const struct litigation_context *l,
+                                                 struct loaded_suit *s, struct suit_changes *c)
+{
+    DEFER(loan_history_free) struct loan_history *history = NULL;
+    const uint64_t                                seq = c->seq;
+    if (c->rows == NULL || s->row->state != SUIT_APPROVED) return GZ_OK;
+    TRY(loan_history_build_for_suit(l, s, NULL, date_in_beijing(clock_now()), &history));
+    if (!suit_has_known_decision(history, s->row->reference)) return GZ_OK;
+    suit_changes_fini(c);
+    c->seq = seq;
+    return GZ_OK;
+}
+
+/* If a settlement plan would stop this unfiled draft today, sets *out to the explanation. Otherwise
+ * leaves *out unchanged. */
+static enum gz_err find_blocking_settlement_plan(const struct litigation_context *l,
+                                                 struct loaded_suit *s, const char **out)
+{
+    DEFER(loan_history_free) struct loan_history          *history = NULL;
+    DEFER(screening_results_fini) struct screening_results decided = {0};
+    const struct suit_filings                             *filings;
+    enum settlement_state                                  state;
+    TRY(settlement_row_get_state(l->db, s->row->matter_id, &state));
+    if (state == SETTLEMENT_NONE || s->row->state == SUIT_DROPPED) return GZ_OK;
+    TRY(loaded_suit_get_filings_of_kinds(s, 1u << FILING_OF_SUIT, &filings));
+    if (!filing_is_unsent(&filings->first_instance->row)) return GZ_OK;
+    TRY(loan_history_build_for_suit(l, s, NULL, date_in_beijing(clock_now()), &history));
+    if (suit_last_event_of_kinds(history, s->row->reference, ON(FILED)) != NULL) return GZ_OK;
+    if (history->plan.standing.state == INSTALMENT_PLAN_RUNNING)
+        *out = "和解方案履行中，借款人违约后方可起诉";
+    if (history->plan.standing.state != INSTALMENT_PLAN_FULFILLED) return GZ_OK;
+    TRY(loaded_suit_read_pre_suit_checks(s, &decided));
+    if (!is_screening_result_overridden(&decided, SCREENING_SCREEN_SETTLEMENT_KEPT))
+        *out = "和解方案已履行完毕";
+    return GZ_OK;
+}
+
+/* Adds a result that stops the suit if a settlement plan stands in its way. A draft that was made
+ * while the plan seemed broken is outdated once the plan is running again or fulfilled. */
+static enum gz_err add_blocking_settlement_row(const struct litigation_context *l,
+                                               struct loaded_suit *s, struct suit_changes *out)
+{
+    const char *message = NULL;
+    TRY(find_blocking_settlement_plan(l, s, &message));
+    if (message == NULL) return GZ_OK;
+    if (out->rows == NULL) out->rows = json_array();
+    if (out->records == NULL) out->records = json_array();
+    out->reasons |= CHANGE_NEWLY_BLOCKED;
+    return loan_diff_add_suit_blocker_row("和解方案", bytes_str(message), out->rows);
+}
+
+enum gz_err suit_changes_find_since_draft(const struct litigation_context *l, struct loaded_suit *s,
+                                          struct suit_changes *out)
+{
+    uint64_t seen = 0;
+    TRY(loaded_suit_get_last_record_seq(s, &seen));
+    TRY(find_suit_changes(l, s, seen, true, out));
+    TRY(add_corrections_since_draft(l, s, out));
+    TRY(add_blocking_settlement_row(l, s, out));
+    return clear_changes_if_suit_decided(l, s, out);
+}
+
+enum gz_err suit_changes_find_since_record(const struct litigation_context *l,
+                                           struct loaded_suit *s, uint64_t seq,
+                                           struct suit_changes *out)
+{
+    uint64_t seen = 0;
+    TRY(loaded_suit_get_last_record_seq(s, &seen));
+    TRY(find_suit_changes(l, s, seq, seq == seen, out));
+    return clear_changes_if_suit_decided(l, s, out);
+}
+
+/* --- reporting the changes -------------------------------------------------------------------- */
+
+json_t *suit_change_reason_names(unsigned reasons)
+{
+    json_t *names = json_array();
+    for (size_t place = 0; place < CHANGE_REASONS_N; place++)
+        if ((reasons & 1U << place) != 0)
+            json_array_append_new(names, json_string(suit_outdated_reason_name(place)));
+    return names;
+}
+
+enum gz_err suit_changes_add_to_json(const struct suit_changes *c, json_t *to)
+{
+    if (c->rows == NULL) return GZ_OK;
+    DEFER(json_unref)
+    json_t *members = json_pack("{s:O, s:o, s:O, s:b}", "changes", c->rows, "since",
+                                suit_change_reason_names(c->reasons), "new_records", c->records,
+                                "is_settled", c->is_settled);
+    return json_object_update(to, members) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+enum gz_err suit_changes_describe(const struct suit_changes *c, struct buf *out)
+{
+    TRY(buf_add_str(out, json_array_size(c->records) > 0 ? "起草后记录有变更："
+                         : c->is_corrected               ? "起草后有人工修改："
+                                                         : "本版本与记录不符："));
+    return loan_diff_describe_rows(c->rows, out);
+}
+
+enum gz_err suit_changes_refuse_if_any(const struct suit_changes *c, struct buf *why)
+{
+    if (c->rows == NULL) return GZ_OK;
+    TRY(suit_changes_describe(c, why));
+    return refuse(why, GZ_CONFLICT,
+                  c->is_settled ? "。已无逾期未还款项：请放弃起诉；法院已收件的，请撤诉"
+                                : "。请重新起草，再由另一人复核");
+}
+
+enum gz_err suit_check_no_new_records(struct db *db, const struct suit *s, uint64_t seq,
+                                      struct buf *why)
+{
+    struct newest_loan_record newest;
+    TRY(newest_suit_relevant_record_after(db, s->matter_id, seq, &newest));
+    if (newest.seq == 0) return GZ_OK;
+    return refuse(why, GZ_BUSY, "该笔贷款刚有新记录，尚未核对：请重试");
+}

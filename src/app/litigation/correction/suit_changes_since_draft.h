@@ -1,0 +1,48 @@
+/* Finds out whether later records, cosigned or not, have made a draft outdated. It repeats the loan
+ * calculation that is stored with the draft. To compare the rest of the documents, it composes the
+ * suit twice: from the records that the draft saw, and from all records. If no record has arrived,
+ * the loan is not read. */
+#pragma once
+#include "app/litigation/litigation_context.h"
+#include "app/litigation/suit/lazy_loaded_suit.h"
+#include "litigation/suit_outdated_reasons.h"
+#include "store/litigation/suit_table.h"
+
+struct suit_changes {
+    json_t     *rows;          /* the differences (loan_snapshot_diff.h); NULL: no change */
+    json_t     *text_changes;  /* the differences in the documents' text, without those in sums */
+    unsigned    reasons;       /* why the draft is outdated: bits of enum suit_outdated_reason */
+    json_t     *records;       /* the newest records since the draft, as JSON for the web page */
+    json_t     *repayments;    /* ids of the latest new repayments and repayment plans */
+    json_t     *borrower;      /* the borrower's current name; NULL if nothing has changed */
+    bool        is_settled;    /* nothing is overdue any more */
+    bool        is_corrected;  /* some rows come from staff's corrections (suit_manual_edits.h) */
+    struct date first_paid_on; /* date of the earliest new repayment; year 0: none */
+    uint64_t    seq;           /* sequence number of the newest record examined */
+};
+void suit_changes_fini(struct suit_changes *c); /* Frees the changes. Use with DEFER. */
+
+/* suit_changes_find_since_draft reports the loan's new records and the corrections made since the
+ * suit was drafted. suit_changes_find_since_record reports only the records after the sequence
+ * number `seq`. New records never outdate a suit that is decided, or that was imported from the
+ * court's list of filings. Call both outside a transaction. */
+enum gz_err suit_changes_find_since_draft(const struct litigation_context *l, struct loaded_suit *s,
+                                          struct suit_changes *out);
+enum gz_err suit_changes_find_since_record(const struct litigation_context *l,
+                                           struct loaded_suit *s, uint64_t seq,
+                                           struct suit_changes *out);
+/* If there are changes, sets "changes" (the rows), "since", "new_records" and "is_settled" in the
+ * JSON object `to`. */
+enum gz_err suit_changes_add_to_json(const struct suit_changes *c, json_t *to);
+/* Returns the names of the reasons why a draft is outdated (bits of enum suit_outdated_reason) as a
+ * new array, such as ["party","paid"]. */
+json_t     *suit_change_reason_names(unsigned reasons);
+
+/* Appends the changes as one sentence, without the closing 。. */
+enum gz_err suit_changes_describe(const struct suit_changes *c, struct buf *out);
+/* Returns GZ_CONFLICT if there are changes; *why then lists them and says what to do. */
+enum gz_err suit_changes_refuse_if_any(const struct suit_changes *c, struct buf *why);
+/* Returns GZ_BUSY if the loan has a record newer than the sequence number `seq`. Call it in the
+ * transaction that approves or files the suit. */
+enum gz_err suit_check_no_new_records(struct db *db, const struct suit *s, uint64_t seq,
+                                      struct buf *why);

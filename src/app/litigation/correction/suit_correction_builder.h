@@ -1,0 +1,91 @@
+/* The state of one call of suit_apply_correction, and helpers that build the correction to be
+ * stored (suit_manual_edits.h). A helper that refuses appends its message to `why`. */
+#pragma once
+#include "app/evidence/enter_record_by_hand.h"
+#include "app/litigation/correction/correct_suit.h"
+#include "app/litigation/correction/next_draft_preview.h"
+
+enum {
+    CORRECTION_ITEMS_MAX = 40 /* limit on items that staff add to one list */,
+    CORRECTION_REASON_SIZE = 512
+};
+
+struct suit_correction_builder {
+    const struct litigation_context     *litigation;
+    const struct correction_request     *request;
+    struct buf                          *why;
+    struct next_draft_preview            next_draft;
+    struct correction_form               form;
+    const struct correctable_party_fact *fact;
+    const json_t                        *party; /* The defendant that the request names, or NULL. */
+    json_t                              *values; /* the typed values, by field key */
+    json_t                              *correction, *edit_steps;
+};
+
+/* The history row that describes a correction to staff (correction_history.h).
+ * correction_set_summary takes ownership of the JSON references. */
+struct correction_summary {
+    const char *category, *complaint_row;
+    json_t     *name, *before, *after;
+    /* Identifies what was corrected, so that corrections of the same subject share one history row.
+     * NULL: no earlier correction concerns it. */
+    json_t     *subject_key;
+};
+
+void        suit_correction_builder_fini(struct suit_correction_builder *x);
+enum gz_err correction_refuse_as_stale(const struct suit_correction_builder *x);
+enum gz_err correction_refuse_as_unchanged(const struct suit_correction_builder *x);
+/* correction_form_value returns a validated answer, and correction_raw_request_value an unvalidated
+ * field of the request body. Both return "" if there is none. */
+const char *correction_form_value(const struct suit_correction_builder *x, const char *key);
+const char *correction_raw_request_value(const struct suit_correction_builder *x, const char *key);
+/* Joins the source and the reason that the user typed for a correction into one Chinese phrase:
+ * "from SOURCE, REASON". */
+const char *correction_format_reason(const struct suit_correction_builder *x,
+                                     char out[CORRECTION_REASON_SIZE]);
+/* Returns a new JSON object with the user's validated answers for these keys. The list of keys ends
+ * with NULL. */
+json_t *correction_form_values(const struct suit_correction_builder *x, const char *const *keys);
+enum gz_err correction_set_summary(struct suit_correction_builder *x, struct correction_summary t);
+/* Stores which fact a correction concerns, so that the page shows the correction beside it. An
+ * empty party means a fact of the suit itself. Call it after correction_set_summary. */
+enum gz_err correction_set_target_field(const struct suit_correction_builder *x, const char *party,
+                                        const char *member);
+enum gz_err correction_append_json_edit(const struct suit_correction_builder *x, json_t *step);
+/* Adds to the correction a step that sets a JSON field of the defendant concerned, or of the suit
+ * if there is none. A NULL value removes the field. */
+enum gz_err correction_add_field_edit(const struct suit_correction_builder *x, const char *member,
+                                      json_t *value);
+/* Adds to the correction a step that adds an item to one of the suit's lists, or removes one.
+ * `add_or_drop` is "add" or "drop". */
+enum gz_err correction_add_list_edit(const struct suit_correction_builder *x, const char *list_name,
+                                     const char *add_or_drop, json_t *item);
+json_t     *correction_subject_key_of_field(const struct suit_correction_builder *x,
+                                            const char                           *member);
+json_t     *correction_subject_key_of_list_item(const struct suit_correction_builder *x,
+                                                const json_t                         *item);
+/* Finds in `list` the element that the request body quotes as "item". GZ_CONFLICT: the list no
+ * longer has it. */
+enum gz_err correction_find_requested_list_item(const struct suit_correction_builder *x,
+                                                const json_t *list, json_t **out);
+enum gz_err correction_check_list_has_room(const struct suit_correction_builder *x,
+                                           const json_t                         *list);
+struct manual_record_context correction_make_manual_record_context(
+    const struct suit_correction_builder *x);
+enum gz_err correction_check_uploaded_files(const struct suit_correction_builder *x);
+
+/* Records an uploaded file as evidence and returns its id. The record's title gives the kind of
+ * evidence and no person's name. An empty day means today. */
+enum gz_err correction_record_uploaded_file(const struct suit_correction_builder *x,
+                                            const char *kind, const char *day, struct bytes file,
+                                            char id[ENTRY_ID_SIZE + 1]);
+/* Records each uploaded file and adds it to the suit's evidence as a copy of `item_template`, which
+ * has the form {"kind","about"?,"called"?,"proves"?}. Takes ownership of the template. */
+enum gz_err correction_add_files_as_evidence(const struct suit_correction_builder *x,
+                                             json_t *item_template, const char *day);
+
+/* Appends the number of uploaded files to the given text, so that an upload counts as a change even
+ * if the values stay the same. Takes ownership of that text. */
+json_t *correction_append_file_count_to_text(const struct suit_correction_builder *x,
+                                             json_t                               *display_text);
+#define TYPED_MEMBERS(x, ...) correction_form_values((x), (const char *const[]){__VA_ARGS__, NULL})

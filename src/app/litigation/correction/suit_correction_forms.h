@@ -1,0 +1,64 @@
+/* The forms with which staff correct a suit, and the display of their values. The same tables are
+ * offered to the page and used to read the answer (app/form/input_form.h). */
+#pragma once
+#include <jansson.h>
+
+#include "app/form/input_form.h"
+
+enum { CORRECTION_FIELDS_MAX = 12, CORRECTION_FILES_MAX = 10 };
+
+struct correction_form {
+    const char       *key, *event, *name, *explanation;
+    struct form_field fields[CORRECTION_FIELDS_MAX + 1];
+};
+
+/* A single fact of a defendant, or of the suit itself, that has its own 更正 (correct) button on
+ * the page. */
+struct correctable_party_fact {
+    const char               *suit_field, *label;
+    /* The kinds of defendant to which this fact applies, separated by spaces. */
+    const char               *party_kinds;
+    const char               *record_field; /* the fact's field in a loan.party record, or NULL */
+    /* The category under which the correction history lists this fact, such as "address"
+     * (correction_history.h). */
+    const char               *history_category;
+    enum form_type            type;
+    const struct form_choice *choices;
+};
+extern const struct correctable_party_fact party_facts[];
+extern const size_t                        party_facts_n;
+bool party_fact_applies_to_kind(const struct correctable_party_fact *f, const char *kind);
+/* party_fact_find_by_suit_field looks up a correctable fact by its JSON field in the suit, and
+ * party_fact_find_by_record_field by its field in the party's record. Both return NULL if there is
+ * none. `party_role_and_type` is the kind of defendant, or empty for a fact of the suit itself. */
+const struct correctable_party_fact *party_fact_find_by_suit_field(const char *party_kind,
+                                                                   const char *suit_field);
+const struct correctable_party_fact *party_fact_find_by_record_field(const char  *kind,
+                                                                     struct bytes field);
+/* Returns the complaint form's row for this kind of defendant, such as "A4". */
+const char                          *complaint_form_row_for_party_kind(const char *kind);
+
+/* A part of the complaint to which staff may add their own sentences. */
+struct complaint_custom_section {
+    const char *key, *suit_field, *name;
+    /* This section's row in the official complaint form, in the current and in the 2024 version. */
+    const char *form_row, *form_row_2024;
+};
+enum { OWN_PARTS = 3 };
+extern const struct complaint_custom_section own_parts[OWN_PARTS];
+const struct complaint_custom_section       *complaint_custom_section_find(
+          const char *key); /* Returns NULL if no section has this key. */
+const char *complaint_form_row_of_custom_section(const struct complaint_custom_section *p,
+                                                 const json_t                          *suit);
+
+/* Copies the correction form with this key; returns false if there is none. The form for correcting
+ * a single fact is adapted to `fact`, which the other forms ignore. */
+bool    correction_form_get(const char *key, const struct correctable_party_fact *fact,
+                            struct correction_form *out);
+/* Returns a stored value as a user would type it, or "" if value is NULL. A new reference. */
+json_t *correction_field_display_text(const struct form_field *f, const json_t *value);
+/* Returns the object's values for this form as "label：value；…". A new reference. */
+json_t *correction_form_display_text(const char *key, const json_t *object);
+/* Returns the name of a kind of evidence, such as "催收记录", followed in brackets by the party
+ * that it concerns. A new reference. */
+json_t *evidence_display_name(const char *kind, const char *about);

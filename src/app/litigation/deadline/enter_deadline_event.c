@@ -1,0 +1,619 @@
+#include "app/litigation/deadline/enter_deadline_event.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "app/litigation/deadline/validate_manual_event.h"
+#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/history/suit_judgment_state.h"
+#include "app/litigation/history/suit_progress.h"
+#include "app/loan/loan_claim_calculation.h"
+#include "app/loan/party_named_in_record.h"
+#include "base/refusal.h"
+#include "host/json_object_builder.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "store/evidence/audit.h"
+#include "store/litigation/suit_table.h"
+#include "store/litigation/rights_waiver_request.h"
+
+#define DECIDED_MEANWHILE "本项已由他人办理：请刷新页面"
+
+void deadline_action_request_fini(struct deadline_action_request *x)
+{
+    json_decref(x->entry);
+    x->entry = NULL;
+}
+
+/* --- recording a staff action on a deadline as evidence --------------------------------------- */
+
+struct deadline_action_to_record {
+    const struct deadline_action_request *request;
+    const char                           *audit_action, *title;
+    /* The waiver request that the action concerns; its state is 0 for a new request. */
+    struct waiver_request                 waiver;
+    /* The state that this action gives to the waiver request; 0 if the action concerns no
+     * waiver. */
+    enum waiver_state                     next_waiver_state;
+    const struct manual_loan_record
+               *extra_record; /* a second record for the same transaction, or NULL */
+    /* The court's dates that a reviewer overrules with this action. NULL for any other action. */
+    const char *overruled_court_dates;
+};
+
+static enum gz_err store_waiver_state_and_audit(void *ctx, const char *record)
+{
+    const struct deadline_action_to_record *s = ctx;
+    const struct deadline_action_request   *x = s->request;
+    struct waiver_request made = {"", x->deadlines->facts.matter_id, x->context.who->id,
+                                  WAIVER_PENDING};
+    char                  detail[2 * ENTRY_ID_SIZE + 64];
+    const char           *about = json_member_str(x->entry, "about");
+    (void)snprintf(made.evidence_number, sizeof made.evidence_number, "%s", record);
+    (void)snprintf(detail, sizeof detail, "%s %s%s%s", json_member_str(x->entry, "event"), record,
+                   about[0] == 0 ? "" : " about ", about);
+    if (s->next_waiver_state == WAIVER_PENDING) TRY(waiver_request_add(x->context.db, &made));
+    const enum gz_err e =
+        s->next_waiver_state > WAIVER_PENDING
+            ? waiver_request_change_state(x->context.db, &s->waiver, s->next_waiver_state)
+            : GZ_OK;
+    if (e == GZ_CONFLICT) return refuse(x->why, e, DECIDED_MEANWHILE);
+    TRY(e);
+    return audit_add(x->context.db, &(struct audit){.at_ms = time_to_ms(x->context.now),
+                                                    .action = bytes_str(s->audit_action),
+                                                    .matter = bytes_str(x->deadlines->facts.matter),
+                                                    .who = bytes_str(x->context.who->name),
+                                                    .detail = bytes_str(detail)});
+}
+
+static enum gz_err record_deadline_action(struct deadline_action_request  *x,
+                                          struct deadline_action_to_record action_to_record)
+{
+    DEFER(json_unref)
+    json_t *fields =
+        json_pack("{s:s, s:s, s:O*, s:O*}", "event", json_member_str(x->entry, "event"), "title",
+                  action_to_record.title, "about", json_object_get(x->entry, "about"), "reason",
+                  json_object_get(x->entry, "reason"));
+    if (fields == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < entered_members_n; i++)
+        json_object_set(fields, entered_members[i].record_field,
+                        json_object_get(x->entry, entered_members[i].key));
+    if (json_object_get(x->entry, "party") != NULL)
+        json_object_set_new(
+            fields, "party.name",
+            manual_entry_party_label(x->deadlines->history, json_member_str(x->entry, "party")));
+    json_object_set(fields, "fee_asked", json_object_get(x->entry, "fee_asked"));
+    if (action_to_record.overruled_court_dates != NULL)
+        json_object_set_new(fields, "court_days",
+                            json_string(action_to_record.overruled_court_dates));
+    /* Code that reads a loan's records does not see their files, so the field "proof" says that a
+     * scan is attached. */
+    if (x->scan.n > 0) json_object_set_new(fields, "proof", json_string("有"));
+    action_to_record.request = x;
+    const struct manual_loan_record a = {.loan_id = x->deadlines->facts.matter_id,
+                                         .kind = ENTERED_KIND,
+                                         .fields = fields,
+                                         .files = {x->scan},
+                                         .on_record = store_waiver_state_and_audit,
+                                         .ctx = &action_to_record,
+                                         .next = action_to_record.extra_record};
+    return enter_loan_record(&x->context, &a, x->record, x->why);
+}
+
+static enum gz_err require_reason_in_entry(const struct deadline_action_request *x)
+{
+    return json_object_get(x->entry, "reason") != NULL
+               ? GZ_OK
+               : refuse(x->why, GZ_MALFORMED, "“理由”未填写：请写明原因");
+}
+
+/* --- entering an event by hand ---------------------------------------------------------------- */
+
+json_t *unfiled_draft_suit_reference(struct db *db, const struct loan_deadlines *loan)
+{
+    DEFER(suit_fini) struct suit s = {0};
+    if (suit_get_newest_of_loan(db, loan->facts.matter_id, &s) != GZ_OK || s.state == SUIT_DRAFTING)
+        return NULL;
+    return suit_last_event_of_kinds(loan->history, s.reference, ON(FILED)) == NULL
+               ? json_string(s.reference)
+               : NULL;
+}
+
+/* Makes a reference for a suit that was not drafted with this program, by counting the loan's
+ * manually entered filings. Revoked ones count too, so that a new suit never reuses an old
+ * reference and inherits that suit's entries. */
+static json_t *new_external_suit_reference(const struct loan_deadlines *loan)
+{
+    size_t n = 1;
+    POOL_EACH(e, loan->manual_entries) n += e->kind == EVENT_FILED;
+    return json_sprintf(ENTERED_SUIT_FRONT "%.6s-%zu", loan->facts.matter, n);
+}
+
+/* The web UI identifies a suit by its case number. Replaces that number with the suit's
+ * reference. */
+static void resolve_suit_reference(const struct loan_history *history, json_t *typed)
+{
+    if (json_member_is(typed, "suit", ENTERED_BEFORE_SUIT)) json_object_del(typed, "suit");
+    POOL_EACH(suit, history->suits)
+        if (suit->case_number[0] != 0 && json_member_is(typed, "suit", suit->case_number))
+            json_object_set_new(typed, "suit", json_string(suit->reference));
+}
+
+static enum gz_err fill_filing_event_defaults(const struct deadline_action_request *x,
+                                              const struct manual_entry *old, json_t *typed)
+{
+    const char               *suit_name = json_member_str(typed, "suit");
+    DEFER(json_unref) json_t *unfiled = unfiled_draft_suit_reference(x->context.db, x->deadlines);
+    if (json_object_get(typed, "parties") == NULL)
+        json_object_set_new(
+            typed, "parties",
+            manual_entry_choice_labels_joined(x->deadlines->history, ENTERED_PARTY));
+    if (old != NULL) json_member_set(typed, "suit", bytes_str(old->suit));
+    else if (suit_name[0] == 0 && unfiled != NULL) json_object_set(typed, "suit", unfiled);
+    else if (suit_name[0] == 0 || strcmp(suit_name, ENTERED_OTHER_SUIT) == 0)
+        json_object_set_new(typed, "suit", new_external_suit_reference(x->deadlines));
+    else if (!json_equal(unfiled, json_object_get(typed, "suit")) &&
+             suit_last_event_of_kinds(x->deadlines->history, suit_name, ON(FILED)) == NULL)
+        return refuse(x->why, GZ_MALFORMED, "“所属案件”不属于该笔贷款：请从列表中选择");
+    return GZ_OK;
+}
+
+/* Copies the events of the loan's history, except the one that the manual entry `entry` (may be
+ * NULL) has added. */
+static enum gz_err copy_events_except_entry(const struct loan_history *history,
+                                            const struct manual_entry *entry,
+                                            struct loan_event_list    *out)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    DEFER(json_unref) json_t  *read = NULL;
+    struct loan_event          own = {.kind = EVENT_UNKNOWN};
+    if (entry != NULL &&
+        manual_entry_parse_stored(history, entry->field_values, &read, &why) == GZ_OK)
+        own = manual_entry_to_event(read, &out->pool);
+    POOL_EACH(e, history->events) {
+        if (loan_events_are_equal(e, &own)) own.kind = EVENT_UNKNOWN;
+        else loan_event_list_add(out, *e);
+    }
+    return pool_check_allocations(&out->pool);
+}
+
+static enum gz_err find_active_manual_entry(const struct deadline_action_request *x,
+                                            const char *input_key, const struct manual_entry **out)
+{
+    *out = loan_deadlines_find_manual_entry(x->deadlines, json_member_str(x->input, input_key));
+    if (*out == NULL) return refuse(x->why, GZ_MALFORMED, "该笔贷款未登记过该条记录：请刷新页面");
+    return (*out)->state == ENTERED_IN_FORCE || (*out)->state == ENTERED_AWAITS_REVIEW
+               ? GZ_OK
+               : refuse(x->why, GZ_CONFLICT, "该条记录已更正、撤销或退回：请刷新页面");
+}
+
+static enum gz_err require_scan_or_reason(const struct deadline_action_request *x,
+                                          const struct manual_entry_form       *form,
+                                          const struct manual_entry            *old)
+{
+    if (old != NULL) TRY(require_reason_in_entry(x));
+    if (x->scan.n > 0 || (old != NULL && old->scan_record[0] != 0)) return GZ_OK;
+    if (form->needs_scan)
+        return refuse(x->why, GZ_MALFORMED,
+                      "“证明材料”未上传：该事项关系到权利是否存续，请上传扫描件");
+    if (json_object_get(x->entry, "reason") != NULL) return GZ_OK;
+    return refuse(x->why, GZ_MALFORMED, "“证明材料”未上传：无文书的，请在说明中写明信息来源");
+}
+
+/* Whether the event repeats a manual entry that the court's docket has overruled. The loan's
+ * history omits such entries, so the usual search for duplicates misses them. */
+static bool event_repeats_overruled_entry(const struct loan_deadlines *loan,
+                                          const struct manual_entry   *old,
+                                          const struct loan_event     *event)
+{
+    DEFER(pool_fini) struct memory_pool texts = {0};
+    POOL_EACH(e, loan->manual_entries) {
+        if (e == old ||
+            discrepancy_find_in_history(loan->history, CHECK_DATE_CONFLICT, e->record) == NULL)
+            continue;
+        const struct loan_event known = manual_entry_to_event(e->field_values, &texts);
+        if (loan_events_are_equal(&known, event)) return true;
+    }
+    return false;
+}
+
+static enum gz_err check_fee_overpayment_entry(const struct deadline_action_request *x,
+                                               const struct manual_entry            *old,
+                                               const struct loan_event              *event,
+                                               struct money                          overpayment)
+{
+    const struct loan_history    *history = x->deadlines->history;
+    const struct suit_in_history *suit =
+        loan_history_suit_by_reference(history, loan_event_text_as_c_string(event->suit));
+    if (!paid_court_fee_of_suit(history, suit).is_paid)
+        return refuse(x->why, GZ_CONFLICT,
+                      "本案尚无缴费记录：首次缴费的，请将“重复或多缴的金额”留空");
+    POOL_EACH(e, x->deadlines->manual_entries)
+        if (e != old && e->state == ENTERED_IN_FORCE &&
+            bytes_equal_c_string(event->suit, e->suit) &&
+            days_since_1970_or_zero(e->on) == loan_event_days_since_1970(event) &&
+            money_cmp(e->overpayment, overpayment) == 0)
+            return refuse(x->why, GZ_CONFLICT, "该记录已存在：同日多缴数笔的，请更正为合计金额");
+    return GZ_OK;
+}
+
+static enum gz_err check_event_is_not_duplicate(const struct deadline_action_request *x,
+                                                const struct loan_history            *history,
+                                                const struct manual_entry            *old,
+                                                const struct loan_event              *event)
+{
+    POOL_EACH(known, history->enforcement_steps)
+        if (loan_events_are_equal(known, event) &&
+            (old == NULL || strcmp(known->record, old->record) != 0))
+            return refuse(x->why, GZ_CONFLICT, "该记录已存在，无需重复登记");
+    /* The same event may be entered again in order to add the case number. */
+    if (json_object_get(x->entry, "case_no") != NULL) return GZ_OK;
+    const struct money extra = json_member_money(x->entry, "extra");
+    if (money_fen(extra) != 0) return check_fee_overpayment_entry(x, old, event, extra);
+    const char                           *suit = loan_event_text_as_c_string(event->suit);
+    const struct unconfirmed_fee_payment *sent =
+        &loan_history_suit_by_reference(history, suit)->fee_sent;
+    if (event->kind == EVENT_FEE_PAID &&
+        deadline_rows_find(&x->deadlines->rows, LAST_DAY_FEE, suit))
+        return sent->is_whole && sent->amount > 0 && old == NULL
+                   ? refuse(x->why, GZ_CONFLICT, "该记录已存在：诉讼费已付待到账，以法院确认为准")
+                   : GZ_OK;
+    bool is_known = event_repeats_overruled_entry(x->deadlines, old, event);
+    POOL_EACH(known, history->events) is_known |= loan_events_are_equal(known, event);
+    return is_known ? refuse(x->why, GZ_CONFLICT, "该记录已存在，无需重复登记") : GZ_OK;
+}
+
+/* Refuses an entry after which the loan's deadlines could no longer be calculated. */
+static enum gz_err check_deadlines_calculable(const struct deadline_action_request *x,
+                                              const struct loan_history            *history,
+                                              const struct loan_event              *event)
+{
+    DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
+    if (loan_event_kind_is_in(event, ON_ENFORCEMENT_STEPS)) return GZ_OK;
+    const enum gz_err e = deadline_rows_calculate(history, x->deadlines->today, event, &rows);
+    if (e != GZ_MALFORMED && e != GZ_LIMIT) return e;
+    return refuse(x->why, e, "登记该条后将无法计算期限：请核对各项内容");
+}
+
+/* Stores in a payment's entry the fee that the court asked for at that time. A correction keeps the
+ * original amount (court_fee_payments.h). */
+static void store_requested_fee_in_entry(const struct loan_history *history,
+                                         const struct manual_entry *old, json_t *entry)
+{
+    const char        *suit = json_member_str(entry, "suit");
+    const struct money asked = loan_history_suit_by_reference(history, suit)->fee.sum;
+    const bool         is_kept = old != NULL && strcmp(old->suit, suit) == 0;
+    if (money_fen(asked) != 0 && (!is_kept || old->court_fee_charged.is_known))
+        json_object_set_new(entry, "fee_asked",
+                            json_of_money(is_kept ? old->court_fee_charged.sum : asked));
+}
+
+bool event_kind_may_be_entered_by_hand(enum loan_event_kind kind)
+{
+    return kind < EVENT_KINDS ? kind != EVENT_WAIVED : (ON_ENFORCEMENT_STEPS >> kind & 1) != 0;
+}
+
+enum gz_err enter_manual_loan_event(struct deadline_action_request *x)
+{
+    DEFER(json_unref) json_t  *typed = json_deep_copy(x->input);
+    const struct manual_entry *old = NULL;
+    const enum loan_event_kind kind = loan_event_kind_from_name(json_member_bytes(typed, "event"));
+    if (!event_kind_may_be_entered_by_hand(kind)) json_object_del(typed, "event");
+    if (json_object_get(typed, "replaces") != NULL)
+        TRY(find_active_manual_entry(x, "replaces", &old));
+    if (old != NULL && !json_member_is(typed, "event", old->form->event))
+        return refuse(x->why, GZ_MALFORMED, "更正不能改变事项类型：请撤销该条后另行登记");
+    DEFER(loan_event_list_fini) struct loan_event_list others = {0};
+    TRY(copy_events_except_entry(x->deadlines->history, old, &others));
+    /* The checks use a shallow copy of the history, without the event that is being corrected. */
+    struct loan_history without_old = *x->deadlines->history;
+    without_old.events = others;
+    const struct loan_history *history = &without_old;
+    resolve_suit_reference(history, typed);
+    if (kind == EVENT_FILED) TRY(fill_filing_event_defaults(x, old, typed));
+    TRY(manual_entry_parse(history, typed, &x->entry, x->why));
+    const struct manual_entry_form *form = manual_entry_form_of_event(event_shapes[kind].name);
+    const struct loan_event         event = manual_entry_to_event(x->entry, &others.pool);
+    TRY(pool_check_allocations(&others.pool));
+    TRY(entered_event_validate(history, &event, x->deadlines->today, x->why));
+    TRY(check_event_is_not_duplicate(x, history, old, &event));
+    TRY(require_scan_or_reason(x, form, old));
+    TRY(check_deadlines_calculable(x, history, &event));
+    if (old != NULL) json_member_set(x->entry, "about", bytes_str(old->record));
+    if (kind == EVENT_FEE_PAID) store_requested_fee_in_entry(history, old, x->entry);
+    return record_deadline_action(
+        x, (struct deadline_action_to_record){.audit_action = old == NULL ? "suit_event_entered"
+                                                                          : "suit_event_corrected",
+                                              .title = form->title});
+}
+
+/* --- revoking and reviewing entries ----------------------------------------------------------- */
+
+static enum gz_err begin_review_or_revocation_entry(struct deadline_action_request *x,
+                                                    const char                     *event,
+                                                    const struct manual_entry     **target_entry)
+{
+    TRY(find_active_manual_entry(x, "record", target_entry));
+    x->entry = json_pack("{s:s, s:s}", "event", event, "about", (*target_entry)->record);
+    return x->entry == NULL ? GZ_MEMORY : manual_entry_parse_reason(x->input, x->entry, x->why);
+}
+
+static bool has_other_entries_for_filed_suit(const struct loan_deadlines *loan,
+                                             const struct manual_entry   *filing_entry)
+{
+    POOL_EACH(e, loan->manual_entries)
+        if (e->kind != EVENT_FILED && e->kind != EVENT_ASKED && e->kind != EVENT_WAIVED &&
+            e->state == ENTERED_IN_FORCE && e->suit[0] != 0 &&
+            strcmp(e->suit, filing_entry->suit) == 0)
+            return true;
+    return false;
+}
+
+enum gz_err revoke_manual_loan_event(struct deadline_action_request *x)
+{
+    struct deadline_action_to_record step = {.audit_action = "suit_event_taken_back",
+                                             .title = "撤销登记"};
+    const struct manual_entry       *old;
+    TRY(begin_review_or_revocation_entry(x, "taken_back", &old));
+    TRY(require_reason_in_entry(x));
+    if (old->kind == EVENT_FILED && has_other_entries_for_filed_suit(x->deadlines, old))
+        return refuse(x->why, GZ_CONFLICT,
+                      "本案仍登记有后续事项：请先撤销后续事项；仅填写有误的，请更正");
+    if (old->loan_status != NULL && old->state != ENTERED_AWAITS_REVIEW)
+        return refuse(x->why, GZ_CONFLICT,
+                      "该状态已复核生效：请更正“贷款状态”记录，或补录债权转回");
+    if (old->kind != EVENT_WAIVED && old->loan_status == NULL)
+        return record_deadline_action(x, step);
+    TRY(waiver_request_get(x->context.db, bytes_str(old->record), &step.waiver));
+    step.next_waiver_state = WAIVER_WITHDRAWN;
+    return record_deadline_action(x, step);
+}
+
+/* Confirms or rejects staff's report that a loan was sold or written off. The loan.status record is
+ * created only on confirmation, so code that reads a loan need not know about reviews. */
+static enum gz_err review_sale_or_write_off(struct deadline_action_request  *x,
+                                            const struct manual_entry       *asked,
+                                            struct deadline_action_to_record step)
+{
+    const bool is_confirmed = step.next_waiver_state == WAIVER_CONFIRMED;
+    DEFER(json_unref)
+    json_t *fields = json_pack("{s:s, s:o, s:O*, s:O*}", "status", asked->loan_status,
+                               "occurred_at", json_of_date(asked->on), "party.name",
+                               json_object_get(asked->field_values, "buyer"), "notified_on",
+                               json_object_get(asked->field_values, "until"));
+    const struct manual_loan_record status = {
+        .loan_id = x->deadlines->facts.matter_id, .kind = "loan.status", .fields = fields};
+    if (fields == NULL) return GZ_MEMORY;
+    step.audit_action = is_confirmed ? "loan_status_confirmed" : "loan_status_sent_back";
+    step.title = is_confirmed ? "复核同意变更贷款状态" : "复核不同意变更贷款状态";
+    step.extra_record = is_confirmed ? &status : NULL;
+    return record_deadline_action(x, step);
+}
+
+static enum gz_err review_waiver_or_status_change(struct deadline_action_request  *x,
+                                                  const char                      *event,
+                                                  struct deadline_action_to_record action_to_record)
+{
+    const struct manual_entry *asked;
+    TRY(begin_review_or_revocation_entry(x, event, &asked));
+    if (asked->state != ENTERED_AWAITS_REVIEW)
+        return refuse(x->why, GZ_CONFLICT, "该条记录不是待复核状态：请刷新页面");
+    TRY(waiver_request_get(x->context.db, bytes_str(asked->record), &action_to_record.waiver));
+    if (permission_breaks_separation_of_duties(
+            x->context.permit,
+            &(struct permission_target){.earlier_actor = action_to_record.waiver.requested_by}))
+        return refuse(x->why, GZ_DENIED, "本人提出的申请须由另一人复核");
+    if (action_to_record.next_waiver_state == WAIVER_RETURNED) TRY(require_reason_in_entry(x));
+    action_to_record.waiver.state = WAIVER_PENDING;
+    return asked->loan_status != NULL ? review_sale_or_write_off(x, asked, action_to_record)
+                                      : record_deadline_action(x, action_to_record);
+}
+
+enum gz_err confirm_waiver_or_status_change(struct deadline_action_request *x)
+{
+    return review_waiver_or_status_change(
+        x, "confirmed",
+        (struct deadline_action_to_record){.audit_action = "suit_waiver_confirmed",
+                                           .title = "复核同意放弃办理",
+                                           .next_waiver_state = WAIVER_CONFIRMED});
+}
+
+enum gz_err reject_waiver_or_status_change(struct deadline_action_request *x)
+{
+    return review_waiver_or_status_change(
+        x, "sent_back",
+        (struct deadline_action_to_record){.audit_action = "suit_waiver_sent_back",
+                                           .title = "复核不同意放弃办理",
+                                           .next_waiver_state = WAIVER_RETURNED});
+}
+
+enum gz_err request_loan_status_change(struct deadline_action_request *x)
+{
+    const int32_t today = days_since_1970_or_zero(x->deadlines->today);
+    TRY(manual_entry_parse(x->deadlines->history, x->input, &x->entry, x->why));
+    const char *status = manual_entry_requested_loan_status(x->entry);
+    assert(status != NULL);
+    if (days_since_1970_or_zero(json_member_date(x->entry, "on")) > today)
+        return refuse(x->why, GZ_MALFORMED, "“发生日”晚于今日：请在实际发生后登记");
+    if (days_since_1970_or_zero(json_member_date(x->entry, "until")) > today)
+        return refuse(x->why, GZ_MALFORMED, "“转让通知送达日”晚于今日：请在送达后补填");
+    POOL_EACH(other, x->deadlines->manual_entries)
+        if (other->loan_status == status && other->state == ENTERED_AWAITS_REVIEW)
+            return refuse(x->why, GZ_CONFLICT, "该状态已提交复核：请等待复核，或先撤销");
+    return record_deadline_action(
+        x, (struct deadline_action_to_record){.audit_action = "loan_status_asked",
+                                              .title = status,
+                                              .next_waiver_state = WAIVER_PENDING});
+}
+
+/* --- recording a reviewer's decisions on manual entries --------------------------------------- */
+
+const char *why_user_cannot_review_entry(const struct loan_deadlines        *loan,
+                                         const struct discrepancy_to_verify *c,
+                                         const struct account               *who)
+{
+    const struct voucher         *rows = &loan->facts.rows;
+    const struct suit_in_history *suit = loan_history_suit_by_reference(loan->history, c->suit);
+    for (const struct voucher_record *r = rows->records; r < rows->records + rows->records_n; r++)
+        if (bytes_eq(r->id, bytes_str(c->record)) &&
+            bytes_eq(voucher_recorded(r, BYTES_LIT("collected_by")), bytes_str(who->name)))
+            return "本人登记的内容须由另一人复核";
+    if (c->kind != CHECK_MONEY_AWAITED || c->amount.is_known) return NULL;
+    return suit->is_entered && suit_has_known_decision(loan->history, c->suit)
+               ? NULL
+               : "差额不明：请先登记裁判结果和判项";
+}
+
+static enum gz_err begin_reviewer_decision_entry(struct deadline_action_request     *x,
+                                                 enum discrepancy_resolution_kind    review,
+                                                 const struct discrepancy_to_verify *item)
+{
+    if (item == NULL) return refuse(x->why, GZ_CONFLICT, "本项已无需复核：请刷新页面");
+    const char *obstacle = why_user_cannot_review_entry(x->deadlines, item, x->context.who);
+    if (obstacle != NULL) return refuse(x->why, GZ_DENIED, obstacle);
+    x->entry = JSON_OBJECT_OF(PUT("event", manual_entry_form_for_resolution(review)->event),
+                              PUT("on", x->deadlines->today),
+                              PUT_IF(item->suit[0] != 0, "suit", item->suit),
+                              PUT_IF(review != REVIEW_CONFIRMS_SHORTFALL, "about", item->record),
+                              PUT_IF(review == REVIEW_CONFIRMS_SHORTFALL && item->amount.is_known,
+                                     "difference", item->amount.sum));
+    return x->entry == NULL ? GZ_MEMORY : manual_entry_parse_reason(x->input, x->entry, x->why);
+}
+
+static enum gz_err record_reviewer_decision(struct deadline_action_request     *x,
+                                            enum discrepancy_resolution_kind    review,
+                                            const struct discrepancy_to_verify *item,
+                                            const char                         *action)
+{
+    return record_deadline_action(x, (struct deadline_action_to_record){
+                                         .audit_action = action,
+                                         .overruled_court_dates = item->court_dates,
+                                         .title = manual_entry_form_for_resolution(review)->title});
+}
+
+static const struct discrepancy_to_verify *find_item_awaiting_review(
+    const struct deadline_action_request *x, enum discrepancy_kind kind)
+{
+    return discrepancy_find_in_history(
+        x->deadlines->history, kind,
+        json_member_str(x->input, kind == CHECK_MONEY_AWAITED ? "suit" : "record"));
+}
+
+enum gz_err prefer_manual_entry_over_docket(struct deadline_action_request *x)
+{
+    const struct discrepancy_to_verify *c = find_item_awaiting_review(x, CHECK_DATE_CONFLICT);
+    TRY(begin_reviewer_decision_entry(x, REVIEW_PREFERS_MANUAL_ENTRY, c));
+    TRY(require_reason_in_entry(x));
+    if (x->scan.n == 0)
+        return refuse(x->why, GZ_MALFORMED, "“证明材料”未上传：请上传载明该日期的文书");
+    return record_reviewer_decision(x, REVIEW_PREFERS_MANUAL_ENTRY, c, "suit_entry_preferred");
+}
+
+enum gz_err confirm_manual_entry(struct deadline_action_request *x)
+{
+    const struct discrepancy_to_verify *c = find_item_awaiting_review(x, CHECK_SETTLED);
+    if (c == NULL) c = find_item_awaiting_review(x, CHECK_ENFORCEMENT_ENDED);
+    if (c == NULL) c = find_item_awaiting_review(x, CHECK_OPERATIVE_PART);
+    TRY(begin_reviewer_decision_entry(x, REVIEW_VERIFIED, c));
+    return record_reviewer_decision(x, REVIEW_VERIFIED, c, "hand_entry_verified");
+}
+
+enum gz_err confirm_enforcement_shortfall(struct deadline_action_request *x)
+{
+    const struct discrepancy_to_verify *c = find_item_awaiting_review(x, CHECK_MONEY_AWAITED);
+    TRY(begin_reviewer_decision_entry(x, REVIEW_CONFIRMS_SHORTFALL, c));
+    TRY(require_reason_in_entry(x));
+    const char *seen = json_member_str(x->input, "difference");
+    if (seen[0] != 0 && !json_member_is(x->entry, "difference", seen))
+        return refuse(x->why, GZ_CONFLICT, "差额已有变化：请刷新页面");
+    return record_reviewer_decision(x, REVIEW_CONFIRMS_SHORTFALL, c,
+                                    "enforcement_difference_confirmed");
+}
+
+/* --- recording waivers and court inquiries about a deadline ----------------------------------- */
+
+/* Parses a manual entry about a deadline and finds that deadline. All fields that identify the
+ * deadline are copied into the entry, so that the entry can never match a different deadline. */
+static enum gz_err parse_entry_and_find_deadline(struct deadline_action_request *x,
+                                                 const char *event, const struct deadline **row)
+{
+    DEFER(json_unref) json_t *typed = json_deep_copy(x->input);
+    const struct date again = date_of_days(date_to_days(x->deadlines->today) + ASKED_REST_DAYS);
+    size_t            n = 0;
+    json_object_update_new(typed, json_pack("{s:s, s:o, s:o}", "event", event, "on",
+                                            json_of_date(x->deadlines->today), "until",
+                                            json_of_date(again)));
+    TRY(manual_entry_parse(x->deadlines->history, typed, &x->entry, x->why));
+    DEFER(pool_fini) struct memory_pool texts = {0};
+    const struct loan_event             names = manual_entry_to_event(x->entry, &texts);
+    TRY(pool_check_allocations(&texts));
+    POOL_EACH(one, x->deadlines->rows) {
+        if (!deadline_matches_event(one, &names)) continue;
+        *row = one;
+        n++;
+    }
+    if (n == 0) return refuse(x->why, GZ_CONFLICT, "该笔贷款当前无此期限：请刷新页面");
+    if (n > 1) return refuse(x->why, GZ_MALFORMED, "存在多项同类期限：请指定借据、当事人或财产");
+    return json_object_update_new(x->entry, deadline_key_fields(*row)) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+enum gz_err record_deadline_inquiry_to_court(struct deadline_action_request *x)
+{
+    const struct deadline *row = NULL;
+    TRY(parse_entry_and_find_deadline(x, "asked", &row));
+    if (row->who != DEADLINE_OF_COURT)
+        return refuse(x->why, GZ_CONFLICT, "该期限不是法院的期限，询问不会使其中止：请办理或放弃");
+    return record_deadline_action(
+        x, (struct deadline_action_to_record){.audit_action = "suit_court_asked",
+                                              .title = manual_entry_form_of_event("asked")->title});
+}
+
+const char *why_right_cannot_be_waived(const struct loan_history *history,
+                                       const struct deadline *row, struct date today)
+{
+    if (row->who == DEADLINE_OF_PARTY || row->code == LAST_DAY_KEEP)
+        return "该项不属于本行可放弃的权利";
+    if (row->waits_for_review) return "本项已有人申请放弃：请等待复核";
+    /* The two-year enforcement period starts at a settlement's last instalment. But a missed
+     * instalment can be enforced earlier, and so that right can be waived earlier too. */
+    const struct date due = loan_history_suit_by_reference(history, row->suit)->enforce_from;
+    if (row->code == LAST_DAY_ENFORCE && due.year != 0 &&
+        days_since_1970_or_zero(due) <= days_since_1970_or_zero(today))
+        return NULL;
+    return days_since_1970_or_zero(row->from) > days_since_1970_or_zero(today)
+               ? "该期限尚未起算，起算后方可放弃"
+               : NULL;
+}
+
+enum gz_err request_waiver_of_right(struct deadline_action_request *x)
+{
+    const struct deadline *row = NULL;
+    TRY(parse_entry_and_find_deadline(x, "waived", &row));
+    const char *obstacle =
+        why_right_cannot_be_waived(x->deadlines->history, row, x->deadlines->today);
+    if (obstacle != NULL) return refuse(x->why, GZ_CONFLICT, obstacle);
+    TRY(require_reason_in_entry(x));
+    return record_deadline_action(
+        x, (struct deadline_action_to_record){.audit_action = "suit_waiver_asked",
+                                              .title = manual_entry_form_of_event("waived")->title,
+                                              .next_waiver_state = WAIVER_PENDING});
+}
+
+/* --- correcting which party a record concerns ------------------------------------------------- */
+
+enum gz_err resolve_unclear_record_party(struct deadline_action_request *x)
+{
+    const struct loan_history *history = x->deadlines->history;
+    struct entered_correction  c = {.record = json_member_bytes(x->input, "record"),
+                                    .field = BYTES_LIT(PARTY_NUMBER_FIELD),
+                                    .proof = x->scan};
+    bool                       is_unclear = false;
+    POOL_EACH(one, history->ambiguous_party_records)
+        is_unclear |= !one->is_transfer && bytes_equal_c_string(c.record, one->record_id);
+    if (!is_unclear) return refuse(x->why, GZ_CONFLICT, DECIDED_MEANWHILE);
+    TRY(manual_entry_parse_party_and_reason(history, x->input, &x->entry, x->why));
+    TRY(require_reason_in_entry(x));
+    c.value = json_member_bytes(x->entry, "party");
+    c.reason = json_member_bytes(x->entry, "reason");
+    return enter_correction(&x->context, &c, x->record, x->why);
+}

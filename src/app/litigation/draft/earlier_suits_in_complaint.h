@@ -1,0 +1,13 @@
+/* A loan can be sued again after a withdrawal, a return, a refusal or a dismissal. The new
+ * complaint names the earlier suit, because a court clerk who found it himself would suspect a
+ * duplicate suit. */
+#pragma once
+#include <jansson.h>
+
+#include "app/litigation/history/loan_history.h"
+#include "base/err.h"
+
+/* Sets the suit's field `earlier` to the history's suits (loan_history.h) that ended without a
+ * judgment, if there are any. `current_reference` is this suit's reference, or "". */
+enum gz_err earlier_suits_add_to_complaint(const struct loan_history *history,
+                                           const char *current_reference, json_t *suit);

@@ -1,0 +1,42 @@
+#include "app/litigation/draft/evidence_cosigning_dates.h"
+
+#include "app/litigation/suit/records_cited_by_exhibit.h"
+#include "app/verify/report_fixing.h"
+#include "base/beijing.h"
+#include "litigation/loan/loan_record_fields.h"
+
+/* Returns the date of the record's event and the date on which the courts cosigned the record. A
+ * correction has its own cosigning date, but the event date of the record that it corrects. */
+static struct fixing event_and_cosigning_dates(const struct bank *bank, const struct loan_facts *f,
+                                               const struct voucher_record *r)
+{
+    const bool is_correction = bytes_eq(r->kind, BYTES_LIT("evidence.correction"));
+    const struct voucher_record *event =
+        is_correction ? loan_record_by_evidence_number(f, r->corrects) : r;
+    struct fixing          days = {0};
+    struct kept_checkpoint kept;
+    if (log_service_checkpoint_covering(bank->log, r->index, NULL, &kept) == GZ_OK)
+        days.fixed = date_in_beijing((struct time){(int64_t)kept.quorum_time, 0});
+    if (loan_parse_beijing_date(voucher_recorded(event, BYTES_LIT("occurred_at")),
+                                &days.happened) != GZ_OK)
+        days.happened = (struct date){0};
+    return days;
+}
+
+enum gz_err evidence_event_and_cosigning_dates(const struct bank *bank, const struct loan_facts *f,
+                                               const struct voucher_record *r, struct fixing *out)
+{
+    DEFER(cited_records_fini) struct cited_records cited = {0};
+    TRY(cited_records_find(f, r, &cited));
+    *out = event_and_cosigning_dates(bank, f, r);
+    if (!is_record_kind_suit_exhibit(r->kind) ||
+        bytes_eq(voucher_recorded(r, BYTES_LIT("records_n")), BYTES_LIT("0")))
+        return GZ_OK;
+    *out = (struct fixing){
+        .fixed = out->fixed, .is_made = true, .basis.is_checked = cited.is_complete};
+    for (size_t i = 0; i < cited.n; i++) {
+        const struct fixing days = event_and_cosigning_dates(bank, f, cited.rows[i]);
+        recording_delay_merge_source_record(out, &days);
+    }
+    return GZ_OK;
+}

@@ -1,0 +1,251 @@
+#include "app/litigation/draft/screen_loan_for_suit.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "app/litigation/collected/find_collected_data_conflicts.h"
+#include "app/litigation/collected/load_robot_and_scan_data.h"
+#include "app/litigation/collected/match_scan_to_party.h"
+#include "app/litigation/deadline/screen_expired_rights.h"
+#include "app/litigation/draft/screen_adverse_records.h"
+#include "app/litigation/draft/screen_contract_signature.h"
+#include "app/litigation/draft/earlier_suits_in_complaint.h"
+#include "app/litigation/draft/loan_screening_results.h"
+#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/settings/suit_settings.h"
+#include "app/litigation/suit/draft_problem_answers.h"
+#include "app/litigation/suit/suit_manual_edits.h"
+#include "base/text.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "store/robot/robot_collected_loan_data.h"
+#include "store/robot/scanned_document.h"
+
+void screened_loan_fini(struct screened_loan *s)
+{
+    screening_results_fini(&s->findings);
+    json_decref(s->suit);
+    json_decref(s->manual_edits);
+    loan_history_free(&s->history);
+    loan_claim_fini(&s->claim);
+    loan_facts_fini(&s->facts);
+    *s = (struct screened_loan){0};
+}
+
+/* Adds a blocking screening result if staff have recorded that the loan is pursued by another
+ * route, such as arbitration. */
+static enum gz_err screen_recovery_outside_this_suit(const struct litigation_context *l,
+                                                     struct screened_loan            *s)
+{
+    DEFER(json_unref) json_t *answers = NULL;
+    TRY(draft_problem_answers_read(l, s->facts.matter_id, &answers));
+    const struct bytes action = json_member_bytes(json_object_get(answers, OPEN_ITEM_END), "did");
+    return action.n == 0 ? GZ_OK
+                         : screening_results_add(&s->findings, SCREENING_SCREEN_ENDED, &action);
+}
+
+/* Adds a blocking screening result if a repayment plan is running or was fulfilled. A pending suit
+ * is exempt, because the court may ask for a supplement, which needs a new draft. */
+static enum gz_err screen_repayment_plan(struct screened_loan *s, const char *suit)
+{
+    const enum instalment_plan_state state = s->history->plan.standing.state;
+    if (suit_last_event_of_kinds(s->history, suit, ON(FILED)) != NULL &&
+        suit_event_ending_without_judgment(s->history, suit) == NULL)
+        return GZ_OK;
+    if (state == INSTALMENT_PLAN_FULFILLED)
+        return screening_results_add(&s->findings, SCREENING_SCREEN_SETTLEMENT_KEPT, NULL);
+    if (state != INSTALMENT_PLAN_RUNNING) return GZ_OK;
+    return screening_results_add(&s->findings, SCREENING_SCREEN_SETTLEMENT, NULL);
+}
+
+/* Looks for earlier suits on the loan. One that has ended is named in the complaint. One that is
+ * known only from imported court records, or was filed on paper and is still pending, blocks the
+ * draft. */
+static enum gz_err screen_earlier_suits(struct screened_loan *s, struct db *db)
+{
+    static const char *const     filed[] = {"case.complaint", "court.receipt", "court.decision"};
+    DEFER(suit_fini) struct suit in_hand = {0};
+    const enum gz_err            e = suit_get_newest_of_loan(db, s->facts.matter_id, &in_hand);
+    if (e != GZ_MISSING) TRY(e);
+    TRY(screen_repayment_plan(s, in_hand.reference));
+    TRY(earlier_suits_add_to_complaint(s->history, in_hand.reference, s->suit));
+    bool is_sued = loan_has_other_counter_filed_suit(s->history, in_hand.reference);
+    for (size_t i = 0; i < COUNT_OF(filed); i++)
+        is_sued |= loan_newest_record_of_kind(&s->facts, filed[i], 0) != NULL;
+    return is_sued ? screening_results_add(&s->findings, SCREENING_SCREEN_EARLIER_SUIT, NULL)
+                   : GZ_OK;
+}
+
+/* Adds a screening result whose text contains the count n. Adds nothing if n is 0. */
+static enum gz_err add_screening_result_with_count(struct screened_loan       *s,
+                                                   enum screening_finding_code id, uint64_t n)
+{
+    char text[TEXT_U64_SIZE];
+    (void)snprintf(text, sizeof text, "%llu", (unsigned long long)n);
+    const struct bytes fill = bytes_str(text);
+    return n == 0 ? GZ_OK : screening_results_add(&s->findings, id, &fill);
+}
+
+/* Adds a screening result if RPA robots are still gathering the loan's data from other systems,
+ * because the suit's documents would lack that data. */
+static enum gz_err screen_unfinished_robot_tasks(struct screened_loan *s, struct db *db)
+{
+    DEFER(robot_loan_data_fini) struct robot_loan_data c = {0};
+    bool                                               is_open = false;
+    const enum gz_err e = robot_loan_data_get(db, s->facts.matter_id, &c);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    TRY(robot_task_group_is_unfinished(db, c.task_group_id, &is_open));
+    return is_open ? screening_results_add(&s->findings, SCREENING_SCREEN_COLLECTING, NULL) : GZ_OK;
+}
+
+/* Reports scans that OCR has not read yet or could not read reliably, because they may hold data
+ * that the suit lacks. */
+static enum gz_err screen_pending_scans(struct screened_loan *s, struct db *db)
+{
+    uint64_t open = 0, waiting = 0;
+    TRY(scanned_document_count_in_state(db, s->facts.matter_id, SCANNED_OPEN, &open));
+    TRY(scanned_document_count_in_state(db, s->facts.matter_id, SCANNED_WAITING, &waiting));
+    TRY(add_screening_result_with_count(s, SCREENING_SCREEN_UNCONFIRMED, open));
+    TRY(add_screening_result_with_count(s, SCREENING_SCREEN_UNREAD, waiting));
+    if (!identity_scan_may_be_misread(&s->facts, IMAGE_OF_FIRM) &&
+        !identity_scan_may_be_misread(&s->facts, IMAGE_OF_PERSON))
+        return GZ_OK;
+    return screening_results_add(&s->findings, SCREENING_SCREEN_MISREAD, NULL);
+}
+
+/* Adds a screening result for each outside system that the RPA robots could not read. Otherwise the
+ * absence of conflicts with that system's data would look like a pass. */
+static enum gz_err screen_systems_robots_failed_to_read(struct screened_loan *s,
+                                                        const json_t         *collected)
+{
+    JSON_EACH(run, json_object_get(collected, "runs")) {
+        char message[400];
+        if (strcmp(json_string_value(json_object_get(run, "state")), "done") == 0) continue;
+        (void)snprintf(message, sizeof message, "机器人未读取到%s",
+                       json_string_value(json_object_get(run, "system")));
+        TRY(screening_results_add_text(&s->findings, SCREENING_SCREEN_COLLECTING,
+                                       bytes_str(message),
+                                       "请查看该任务的停止原因，处理后重新采集"));
+    }
+    return GZ_OK;
+}
+
+/* Turns the error message in *why into a screening result, and empties *why. The message already
+ * tells staff how to fix the problem. */
+static enum gz_err add_error_as_screening_result(struct screened_loan       *s,
+                                                 enum screening_finding_code id, struct buf *why)
+{
+    const enum gz_err e = screening_results_add_text(&s->findings, id, buf_bytes(why), "");
+    why->n = 0;
+    return e;
+}
+
+static bool is_error_in_loan_data(enum gz_err e)
+{
+    return e == GZ_MISSING || e == GZ_MALFORMED || e == GZ_LIMIT;
+}
+
+/* Adds a blocking screening result for a loan that is too large to load. Reads only the loan's
+ * contract, so that lists can name the loan. */
+static enum gz_err screen_oversized_loan(const struct litigation_context     *l,
+                                         const struct loan_screening_request *asked,
+                                         const char *sentence, struct screened_loan *out)
+{
+    DEFER(screened_loan_fini) struct screened_loan s = {.is_too_large = true};
+    TRY(loan_facts_read_contract(l->bank, l->db, asked->is_contract_number, asked->loan, &s.facts));
+    TRY(screening_results_add_text(&s.findings, SCREENING_SCREEN_TOO_LARGE, bytes_str(sentence),
+                                   ""));
+    *out = s;
+    s = (struct screened_loan){0};
+    return GZ_OK;
+}
+
+static enum gz_err screen_claim(const struct litigation_context *l, const json_t *answers,
+                                struct date today, struct screened_loan *s, struct buf *why)
+{
+    const json_t *answered = json_object_get(answers, "costs");
+    if (answered == NULL)
+        answered = json_object_get(suit_settings_for_loan(l->settings, &s->facts), "costs");
+    DEFER(json_unref) json_t *costs = suit_manual_edits_apply_to_costs(s->manual_edits, answered);
+    if (costs == NULL) return GZ_MEMORY;
+    const enum gz_err e = loan_claim_calculate_with_json(
+        &s->facts, suit_settings_interest_rules(l->settings, &s->facts), today, costs, &s->claim,
+        why);
+    s->is_too_large = e == GZ_LIMIT;
+    return is_error_in_loan_data(e)
+               ? add_error_as_screening_result(s, SCREENING_SCREEN_RECORDS, why)
+               : e;
+}
+
+static enum gz_err screen_earlier_suits_and_expiry(const struct litigation_context     *l,
+                                                   const struct loan_screening_request *request,
+                                                   struct screened_loan                *s)
+{
+    TRY(loan_history_build_for_claim(l, request->loaded_suit, &s->facts, &s->claim, &s->history));
+    TRY(screen_earlier_suits(s, l->db));
+    return screen_expired_rights(s->history, s->suit, request->today, &s->findings);
+}
+
+enum gz_err loan_screen_for_suit(const struct litigation_context     *l,
+                                 const struct loan_screening_request *asked,
+                                 struct screened_loan *out, struct buf *why)
+{
+    DEFER(screened_loan_fini) struct screened_loan s = {0};
+    const char                                    *sentence = "";
+    enum gz_err e = loan_facts_read(l->bank, l->db, asked->is_contract_number, asked->loan,
+                                    &s.facts, &sentence);
+    if (e == GZ_LIMIT) return screen_oversized_loan(l, asked, sentence, out);
+    if (e != GZ_OK) (void)buf_add_str(why, sentence);
+    TRY(e);
+    TRY(screen_recovery_outside_this_suit(l, &s));
+    TRY(add_screening_result_with_count(&s, SCREENING_SCREEN_UNPUBLISHED,
+                                        s.facts.rows.unpublished));
+    TRY(suit_manual_edits_read(l->bank, l->db, s.facts.matter_id, &s.manual_edits));
+    TRY(screen_claim(l, asked->typed_fields, asked->today, &s, why));
+    DEFER(json_unref) json_t *collected = NULL;
+    TRY(loan_collected_data_read(l, &s.facts, &collected));
+    if (s.claim.notes_n > 0) {
+        e = suit_compose(&s.facts, &s.claim, l->settings, collected,
+                         &(struct suit_staff_input){asked->typed_fields, s.manual_edits},
+                         asked->today, &s.suit, why);
+        if (e != GZ_OK && !is_error_in_loan_data(e)) return e;
+        if (e != GZ_OK) TRY(add_error_as_screening_result(&s, SCREENING_SCREEN_SETTINGS, why));
+    }
+    TRY(loan_screening_results_add(&s.claim, s.suit, &s.findings));
+    if (s.suit != NULL) {
+        TRY(screen_earlier_suits_and_expiry(l, asked, &s));
+        TRY(screen_contract_signatures(&s.facts, &s.claim, &s.findings));
+        TRY(screen_adverse_records(&s.facts, &s.claim, s.suit, &s.findings));
+        TRY(find_collected_data_conflicts(&s.facts, s.suit, collected, &s.findings));
+        TRY(screen_unfinished_robot_tasks(&s, l->db));
+        TRY(screen_pending_scans(&s, l->db));
+        TRY(screen_systems_robots_failed_to_read(&s, collected));
+    }
+    *out = s;
+    s = (struct screened_loan){0};
+    return GZ_OK;
+}
+
+bool screened_loan_is_in_default(const struct screened_loan *s)
+{
+    if (s->claim.calculation.default_status != LOAN_UNKNOWN)
+        return s->claim.calculation.default_status == LOAN_IN_DEFAULT;
+    /* The records do not show whether the loan is in default. Count it as in default if no claim
+     * could be calculated, or if the bank has sent the debtor a notice. */
+    return s->claim.calculation.day.year == 0 ||
+           loan_newest_record_of_kind(&s->facts, "loan.notice", 0) != NULL;
+}
+
+void screened_loan_set_contract_and_borrower(const struct screened_loan *s, json_t *row)
+{
+    static const char *const     members[][2] = {{"contract_no", "contract_no"},
+                                                 {"borrower", "borrower.name"}};
+    const struct voucher_record *contract =
+        loan_newest_record_of_kind(&s->facts, "loan.contract", 0);
+    for (size_t i = 0; i < COUNT_OF(members); i++) {
+        const struct bytes text = loan_field_value(&s->facts, contract, members[i][1]);
+        if (json_object_get(row, members[i][0]) == NULL)
+            json_object_set_new(row, members[i][0], json_of_bytes(text));
+    }
+}

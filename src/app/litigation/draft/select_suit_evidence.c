@@ -1,0 +1,781 @@
+#include "app/litigation/draft/select_suit_evidence.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/litigation/collected/match_scan_to_party.h"
+#include "app/litigation/draft/screen_adverse_records.h"
+#include "app/litigation/draft/validate_suit_documents.h"
+#include "app/litigation/draft/consent_bundle_pdf.h"
+#include "app/litigation/draft/evidence_cosigning_dates.h"
+#include "app/litigation/draft/record_printout.h"
+#include "app/litigation/draft/shrink_oversized_original.h"
+#include "app/litigation/draft/render_suit_documents.h"
+#include "app/litigation/suit/records_cited_by_exhibit.h"
+#include "app/litigation/suit/suit_manual_edits.h"
+#include "app/litigation/screening_results.h"
+#include "app/loan/party_named_in_record.h"
+#include "app/loan/verify_evidence.h"
+#include "base/heap_cleanup.h"
+#include "base/text.h"
+#include "document/identity_check_summary.h"
+#include "document/court_document_pdf.h"
+#include "document/voucher.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "litigation/lenient_text_compare.h"
+#include "litigation/suit_derived_values.h"
+#include "litigation/suit_field_schema.h"
+#include "store/evidence/record.h"
+
+struct evidence_selection_context {
+    const struct litigation_context *l;
+    const struct loan_facts         *f;
+    const struct loan_claim         *claim;
+    const json_t                    *suit;
+    struct suit_evidence_list       *out;
+};
+
+void suit_evidence_list_free(struct suit_evidence_list **l)
+{
+    if (*l == NULL) return;
+    for (size_t i = 0; i < (*l)->exhibits_n; i++) {
+        generated_exhibit_fini(&(*l)->exhibits[i]);
+        buf_fini(&(*l)->exhibit_citations[i]);
+    }
+    pool_fini(&(*l)->labels);
+    free(*l);
+    *l = NULL;
+}
+
+/* --- adding items to the evidence ------------------------------------------------------------- */
+
+static bool is_evidence_excluded_by_staff(const struct evidence_selection_context *x,
+                                          const struct suit_evidence_item         *item)
+{
+    if (item->annex_kind != NULL &&
+        spaced_list_contains_word(BYTES_LIT(SUIT_ADVERSE_ANNEXES), bytes_str(item->annex_kind)))
+        return false;
+    JSON_EACH(mark, json_object_get(x->suit, "evidence"))
+        if (json_member_flag(mark, "is_unused") &&
+            strcmp(json_member_str(mark, "kind"), item->kind) == 0 &&
+            bytes_eq(json_member_bytes(mark, "about"), item->subject) &&
+            bytes_eq(json_member_bytes(mark, "id"), item->id))
+            return true;
+    return false;
+}
+
+static bool evidence_items_show_same_file(const struct suit_evidence_item *a,
+                                          const struct suit_evidence_item *b)
+{
+    return a->id.n > 0 && bytes_eq(a->id, b->id) && a->file_number == b->file_number;
+}
+
+/* Adds an item to the suit's evidence, unless staff have excluded the item or it is an annex whose
+ * file is already in the evidence. */
+static enum gz_err add_evidence_item(struct evidence_selection_context *x,
+                                     struct suit_evidence_item          item)
+{
+    if (item.file_number == 0) item.file_number = 1;
+    if (is_evidence_excluded_by_staff(x, &item)) return GZ_OK;
+    for (size_t i = 0; item.annex_kind != NULL && i < x->out->n; i++)
+        if (evidence_items_show_same_file(&x->out->list[i], &item)) return GZ_OK;
+    if (x->out->n == EVIDENCE_LINKS_MAX) return GZ_LIMIT;
+    x->out->list[x->out->n++] = item;
+    return GZ_OK;
+}
+
+/* Sets *out to the file's size, or to 0 if the record has no such file. */
+static enum gz_err evidence_file_size(struct evidence_selection_context *x,
+                                      struct evidence_file which, uint64_t *out)
+{
+    DEFER(record_fini) struct record whole = {0};
+    struct record_file               file;
+    TRY(record_get(x->l->db, which.record_id, &whole));
+    const enum gz_err e = record_get_file(x->l->db, whole.id, which.file_number, &file);
+    *out = e == GZ_OK ? file.size : 0;
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+/* Adds one of the record's files to the suit's evidence. `item_template` supplies the new item's
+ * `kind`, `annex_kind` and `subject`. */
+static enum gz_err add_record_file_to_evidence(struct evidence_selection_context *x,
+                                               struct suit_evidence_item          item_template,
+                                               const struct voucher_record *r, unsigned file_number)
+{
+    item_template.source_system = loan_field_value(x->f, r, "source_system");
+    item_template.id = r->id;
+    item_template.file_number = file_number;
+    return add_evidence_item(x, item_template);
+}
+
+struct record_file_numbers {
+    unsigned min_number, n, numbers[CATALOG_FIELDS_MAX];
+};
+
+static enum gz_err collect_file_number(void *ctx, const struct record_file *file)
+{
+    struct record_file_numbers *files = ctx;
+    if (file->n < files->min_number) return GZ_OK;
+    if (files->n == COUNT_OF(files->numbers)) return GZ_LIMIT;
+    files->numbers[files->n++] = file->n;
+    return GZ_OK;
+}
+
+/* Returns the label that the record's kind gives to file n, such as "送达回执" (delivery
+ * receipt). */
+static struct bytes label_of_file(const struct evidence_selection_context *x,
+                                  const struct voucher_record *r, unsigned n)
+{
+    char name[sizeof "file/4294967295"];
+    (void)snprintf(name, sizeof name, "file/%u", n);
+    const struct kind *kind = catalog_kind(x->l->bank->catalog, r->kind);
+    for (size_t i = 0; kind != NULL && i < kind->fields_n; i++)
+        if (bytes_eq(kind->fields[i].name, bytes_str(name))) return kind->fields[i].label;
+    return BYTES_LIT("附件");
+}
+
+/* Adds the record's files, from number `first_file_number` on, to the suit's evidence as annexes.
+ */
+static enum gz_err add_record_files_as_annexes(struct evidence_selection_context *x,
+                                               struct suit_evidence_item          item_template,
+                                               const struct voucher_record       *r,
+                                               unsigned                           first_file_number)
+{
+    DEFER(record_fini) struct record whole = {0};
+    struct record_file_numbers       files = {.min_number = first_file_number};
+    TRY(record_get(x->l->db, r->id, &whole));
+    TRY(record_list_files(x->l->db, whole.id, collect_file_number, &files));
+    for (size_t i = 0; i < files.n; i++) {
+        item_template.subject = label_of_file(x, r, files.numbers[i]);
+        TRY(add_record_file_to_evidence(x, item_template, r, files.numbers[i]));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err add_further_record_files_as_annexes(struct evidence_selection_context *x,
+                                                       const char                        *kind,
+                                                       const struct voucher_record       *r)
+{
+    return add_record_files_as_annexes(
+        x, (struct suit_evidence_item){.kind = kind, .annex_kind = "original"}, r, 2);
+}
+
+static enum gz_err add_record_to_evidence(struct evidence_selection_context *x, const char *kind,
+                                          struct bytes about, const struct voucher_record *r)
+{
+    if (r == NULL) return GZ_OK;
+    TRY(add_record_file_to_evidence(x, (struct suit_evidence_item){.kind = kind, .subject = about},
+                                    r, 1));
+    return add_further_record_files_as_annexes(x, kind, r);
+}
+
+/* --- generating exhibits ---------------------------------------------------------------------- */
+
+/* Starts a new exhibit (a PDF generated as evidence) that cites these records. The caller renders
+ * the PDF. */
+static enum gz_err begin_exhibit(struct evidence_selection_context *x, const char *title,
+                                 const struct voucher_record *const *records, size_t n,
+                                 struct generated_exhibit **out)
+{
+    if (x->out->exhibits_n == EVIDENCE_EXHIBITS_MAX) return GZ_LIMIT;
+    struct buf *text = &x->out->exhibit_citations[x->out->exhibits_n];
+    *out = &x->out->exhibits[x->out->exhibits_n++];
+    TRY(cited_records_write_citation(x->f, records, n, text, &(*out)->records_n));
+    (*out)->title = title;
+    (*out)->cited_records = buf_bytes(text);
+    return GZ_OK;
+}
+
+static enum gz_err add_exhibit_to_evidence(struct evidence_selection_context *x, const char *kind,
+                                           struct bytes about, struct bytes source,
+                                           const struct generated_exhibit *e)
+{
+    return add_evidence_item(
+        x, (struct suit_evidence_item){
+               .kind = kind, .subject = about, .source_system = source, .exhibit = e});
+}
+
+/* Prints these records as a new exhibit (a generated PDF) and adds it to the suit's evidence.
+ * `item_template` supplies the new item's `kind`, `annex_kind` and `subject`. */
+static enum gz_err add_record_printout_to_evidence(struct evidence_selection_context *x,
+                                                   struct suit_evidence_item          item_template,
+                                                   const char                        *title,
+                                                   const struct voucher_record *const *records,
+                                                   size_t                              n)
+{
+    struct generated_exhibit *e;
+    if (n == 0) return GZ_OK;
+    TRY(begin_exhibit(x, title, records, n, &e));
+    if (x->l->fonts != NULL)
+        TRY(record_printout_pdf(x->f, title, records, n, x->l->fonts, &e->pdf));
+    item_template.source_system = loan_field_value(x->f, records[0], "source_system");
+    item_template.exhibit = e;
+    return add_evidence_item(x, item_template);
+}
+
+/* Starts a new exhibit that cites all records of `kinds`, a NULL-terminated list. */
+static enum gz_err begin_exhibit_from_record_kinds(struct evidence_selection_context *x,
+                                                   const char *title, const char *const *kinds,
+                                                   struct generated_exhibit **out)
+{
+    DEFER(free_pointer_at)
+    const struct voucher_record **rows = calloc(x->f->rows.records_n + 1, sizeof(void *));
+    size_t                        n = 0;
+    if (rows == NULL) return GZ_MEMORY;
+    for (; *kinds != NULL; kinds++)
+        n += voucher_list(&x->f->rows, *kinds, 0, "occurred_at", rows + n);
+    return begin_exhibit(x, title, rows, n, out);
+}
+
+/* Prepares a record for a printed statement by assigning the record to the loan note for which the
+ * claim counted it. Hides contracts and drawdowns that the claim does not use, and labels a
+ * duplicate repayment as not counted. */
+static void assign_record_to_loan_note(const struct loan_calc_result *a, const struct loan_entry *e,
+                                       struct voucher_record *r)
+{
+    const bool is_head = e->kind == LOAN_KIND_CONTRACT || e->kind == LOAN_KIND_DRAWDOWN;
+    if (e->kind >= LOAN_KIND_CORRECTION) return;
+    r->note = e->note != NULL ? (uint64_t)(e->note - a->notes) + 1 : 0;
+    if (e->use == LOAN_USE_UNMATCHED) r->note = UINT64_MAX;
+    if (is_head && e->note == NULL && e->record_index != a->contract->record_index)
+        r->kind = (struct bytes){0};
+    if (e->use == LOAN_USE_DUPLICATE) r->uncounted = "与另一条记录是同一笔，不计入合计";
+}
+
+static enum gz_err render_loan_statement(struct evidence_selection_context *x,
+                                         enum voucher_form form, struct buf *pdf)
+{
+    const struct loan_calc_result *a = &x->claim->calculation;
+    struct voucher                 v = x->f->rows;
+    struct voucher_record         *rows = calloc(v.records_n + 1, sizeof *rows);
+    if (rows == NULL) return GZ_MEMORY;
+    memcpy(rows, v.records, v.records_n * sizeof *rows);
+    for (size_t i = 0; i < a->entries_n; i++)
+        assign_record_to_loan_note(a, &a->entries[i], &rows[i]);
+    v.records = rows;
+    v.form = form;
+    v.matter = bytes_str(x->f->matter);
+    v.is_for_suit = true;
+    const enum gz_err e = voucher_pdf(x->l->fonts, &v, pdf);
+    free(rows);
+    return e;
+}
+
+/* Adds a printed statement of drawdowns or repayments to the suit's evidence. The statement cites
+ * every record that it prints, including the contract and the drawdowns. The repayment statement is
+ * made even if nothing was ever repaid, to show that fact. */
+static enum gz_err add_loan_statement_to_evidence(struct evidence_selection_context *x,
+                                                  const char *kind, const char *title,
+                                                  enum voucher_form form)
+{
+    const char *const table = form == VOUCHER_NOTE ? "loan.repayment_plan" : "loan.repayment";
+    const char *const rates = form == VOUCHER_NOTE ? "loan.rate" : NULL;
+    const char *const kinds[] = {"loan.contract", "loan.drawdown", table, rates, NULL};
+    const struct voucher_record *drawdown = loan_newest_record_of_kind(x->f, "loan.drawdown", 0);
+    const struct voucher_record *row =
+        form == VOUCHER_NOTE ? NULL : loan_newest_record_of_kind(x->f, table, 0);
+    struct generated_exhibit *e;
+    if (drawdown == NULL) return GZ_OK;
+    TRY(begin_exhibit_from_record_kinds(x, title, kinds, &e));
+    if (x->l->fonts != NULL) TRY(render_loan_statement(x, form, &e->pdf));
+    return add_exhibit_to_evidence(
+        x, kind, (struct bytes){NULL, 0},
+        loan_field_value(x->f, row != NULL ? row : drawdown, "source_system"), e);
+}
+
+/* --- selecting the evidence for each fact ----------------------------------------------------- */
+
+/* Returns a new array of the records of this kind that are not superseded, in order of event time.
+ * Returns NULL if out of memory. */
+static const struct voucher_record **current_records_of_kind(const struct loan_facts *f,
+                                                             const char *kind, size_t *n)
+{
+    const struct voucher_record **rows = calloc(f->rows.records_n + 1, sizeof(void *));
+    if (rows != NULL) *n = voucher_list(&f->rows, kind, 0, "occurred_at", rows);
+    return rows;
+}
+
+/* Returns the individual who is sued, or NULL for a business. For a shop without a trade name, its
+ * operator is sued. */
+static const json_t *sued_individual_of(const json_t *defendant)
+{
+    if (bytes_eq(json_member_bytes(defendant, "kind"), BYTES_LIT("person"))) return defendant;
+    return json_object_get(defendant, "name") == NULL ? json_object_get(defendant, "operator")
+                                                      : NULL;
+}
+
+static enum gz_err add_identity_documents_to_evidence(struct evidence_selection_context *x)
+{
+    const json_t *defendants = json_object_get(x->suit, "defendants");
+    JSON_EACH(defendant, defendants) {
+        const json_t             *d = defendant, *person = sued_individual_of(d);
+        DEFER(json_unref) json_t *label = defendant_unique_display_name(defendants, d);
+        const char *about = pool_copy_string(&x->out->labels, json_string_bytes(label));
+        const struct voucher_record *r =
+            person != NULL ? find_identity_image_record(x->f, IMAGE_OF_PERSON,
+                                                        json_member_bytes(person, "id_number"))
+                           : find_identity_image_record(x->f, IMAGE_OF_FIRM,
+                                                        json_member_bytes(d, "credit_code"));
+        TRY(add_record_to_evidence(x, "identity", bytes_str(about), r));
+    }
+    return pool_check_allocations(&x->out->labels);
+}
+
+/* LAW 最高人民法院关于适用民事诉讼法的解释#59
+ * A complaint against a sole trader's shop names its operator, so the operator's identity document
+ * is added to the evidence. */
+static enum gz_err add_sole_trader_ids_to_evidence(struct evidence_selection_context *x)
+{
+    JSON_EACH(d, json_object_get(x->suit, "defendants")) {
+        const json_t                *shop_operator = json_object_get(d, "operator");
+        const struct voucher_record *r = find_identity_image_record(
+            x->f, IMAGE_OF_PERSON, json_member_bytes(shop_operator, "id_number"));
+        const struct suit_evidence_item like = {.kind = "identity",
+                                                .annex_kind = "operator",
+                                                .subject =
+                                                    json_member_bytes(shop_operator, "name")};
+        if (r != NULL && sued_individual_of(d) == NULL)
+            TRY(add_record_file_to_evidence(x, like, r, 1));
+    }
+    return GZ_OK;
+}
+
+/* Adds to the evidence the identity check that a person passed at signing: the borrower's as a main
+ * item, anybody else's as an annex. If any of the person's checks failed, a further annex shows all
+ * of that person's checks. */
+static enum gz_err add_signer_identity_check_to_evidence(struct evidence_selection_context *x,
+                                                         const struct voucher_record *first_check)
+{
+    const struct bytes number = loan_field_value(x->f, first_check, "subject.id_number");
+    const struct bytes signer =
+        loan_field_value(x->f, loan_first_contract(x->f), "borrower.id_number");
+    const struct identity_check_summary checks = identity_checks_summarise(&x->f->rows, number);
+    struct suit_evidence_item           like = {.kind = "check"};
+    if (!id_numbers_match(number, signer)) like.annex_kind = "check";
+    if (!person_is_relevant_to_suit(x->f, x->suit, number)) return GZ_OK;
+    like.subject =
+        loan_field_value(x->f, checks.passed != NULL ? checks.passed : first_check, "subject.name");
+    if (checks.passed != NULL)
+        TRY(add_record_printout_to_evidence(x, like, "签约身份核验记录", &checks.passed, 1));
+    if (!checks.has_failure) return GZ_OK;
+    size_t n = 0, own = 0;
+    DEFER(free_pointer_at)
+    const struct voucher_record **rows = current_records_of_kind(x->f, "identity.check", &n);
+    if (rows == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < n; i++)
+        if (identity_check_is_of_person(&x->f->rows, rows[i], number)) rows[own++] = rows[i];
+    like.annex_kind = "failed_check";
+    return add_record_printout_to_evidence(x, like, "身份核验记录", rows, own);
+}
+
+static enum gz_err add_identity_checks_to_evidence(struct evidence_selection_context *x)
+{
+    const struct voucher *all = &x->f->rows;
+    for (size_t i = 0; i < all->records_n; i++)
+        if (identity_check_is_first_for_person(all, &all->records[i]))
+            TRY(add_signer_identity_check_to_evidence(x, &all->records[i]));
+    return GZ_OK;
+}
+
+static enum gz_err add_consents_to_evidence(struct evidence_selection_context *x)
+{
+    DEFER(consent_bundle_fini) struct consent_bundle b = {0};
+    struct generated_exhibit                        *e;
+    TRY(consent_bundle_find(x->f, x->suit, &b));
+    if (b.n == 0) return GZ_OK;
+    struct suit_evidence_item link = {.kind = "other",
+                                      .annex_kind = b.has_withdrawal ? "withdrawn" : "consent",
+                                      .subject = BYTES_LIT(CONSENT_BUNDLE_TITLE),
+                                      .source_system =
+                                          loan_field_value(x->f, b.records[0], "source_system")};
+    if (is_evidence_excluded_by_staff(x, &link)) return GZ_OK;
+    TRY(begin_exhibit(x, CONSENT_BUNDLE_TITLE, b.records, b.n, &e));
+    if (x->l->fonts != NULL) TRY(consent_bundle_write_pdf(x->l, x->f, &b, &e->pdf));
+    x->out->doubtful_consents_n = b.doubtful_n;
+    link.exhibit = e;
+    return add_evidence_item(x, link);
+}
+
+static enum gz_err add_contracts_to_evidence(struct evidence_selection_context *x)
+{
+    const struct loan_screening_result *agreed =
+        loan_find_screening_result(&x->claim->calculation, SCREENING_LOAN_SUPPLEMENT);
+    TRY(add_record_to_evidence(x, "contract", (struct bytes){NULL, 0}, loan_first_contract(x->f)));
+    for (size_t i = 0; agreed != NULL && i < agreed->records_n; i++)
+        TRY(add_record_to_evidence(x, "contract", BYTES_LIT("补充协议"),
+                                   loan_claim_record_of_entry(x->claim, agreed->records[i])));
+    return GZ_OK;
+}
+
+/* Adds to the evidence the files of the other records about the same notice to a debtor. The letter
+ * may be in the record of its dispatch, and the receipt in the record of its delivery. */
+static enum gz_err add_related_notice_files_to_evidence(struct evidence_selection_context *x,
+                                                        const char                        *kind,
+                                                        const struct voucher_record       *r,
+                                                        unsigned first_file_number)
+{
+    const struct suit_evidence_item item_template = {.kind = kind, .annex_kind = "original"};
+    for (size_t i = 0; i < x->f->rows.records_n; i++) {
+        const struct voucher_record *other = &x->f->rows.records[i];
+        if (other != r && record_is_current_and_of_kind(x->f, other, "loan.notice") &&
+            records_report_same_notice(x->f, other, r) &&
+            !is_relevant_undelivered_notice(x->f, x->claim, other))
+            TRY(add_record_files_as_annexes(x, item_template, other, first_file_number));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err add_notice_to_evidence(struct evidence_selection_context *x, const char *kind,
+                                          const char *title, const struct voucher_record *r)
+{
+    const struct suit_evidence_item like = {.kind = kind};
+    uint64_t                        size = 0;
+    TRY(evidence_file_size(x, (struct evidence_file){r->id, 1}, &size));
+    TRY(size > 0 ? add_record_file_to_evidence(x, like, r, 1)
+                 : add_record_printout_to_evidence(x, like, title, &r, 1));
+    TRY(add_further_record_files_as_annexes(x, kind, r));
+    return add_related_notice_files_to_evidence(x, kind, r, size > 0 ? 2 : 1);
+}
+
+/* Adds to the evidence one generated list of the notices to debtors that did not arrive, followed
+ * by the carrier's receipts. */
+static enum gz_err add_undelivered_notices_to_evidence(struct evidence_selection_context *x)
+{
+    static const char               title[] = "未能送达的通知记录";
+    const struct suit_evidence_item like = {
+        .kind = "other", .annex_kind = "undelivered", .subject = bytes_str(title)};
+    size_t n = 0, adverse = 0;
+    DEFER(free_pointer_at)
+    const struct voucher_record **rows = current_records_of_kind(x->f, "loan.notice", &n);
+    if (rows == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < n; i++)
+        if (is_relevant_undelivered_notice(x->f, x->claim, rows[i])) rows[adverse++] = rows[i];
+    TRY(add_record_printout_to_evidence(x, like, title, rows, adverse));
+    for (size_t i = 0; i < adverse; i++) TRY(add_record_files_as_annexes(x, like, rows[i], 2));
+    return GZ_OK;
+}
+
+static bool is_notice_to_sued_guarantor(const struct evidence_selection_context *x,
+                                        const struct voucher_record             *notice)
+{
+    const struct bytes number = record_party_id_number(x->f, notice);
+    const struct bytes name = loan_field_value(x->f, notice, "party.name");
+    const struct bytes to = name.n == 0 || loan_has_two_parties_named(x->f, name) ? number : name;
+    JSON_EACH(d, json_object_get(x->suit, "defendants"))
+        if (to.n > 0 && json_member_is(d, "role", "guarantor") &&
+            (texts_compare_leniently(bytes_str(defendant_name(d)), to) != TEXTS_DIFFER ||
+             id_numbers_match(bytes_str(defendant_id_number_or_name(d)), to)))
+            return true;
+    return false;
+}
+
+/* Adds to the evidence a list of the notices to guarantors, followed by the letters and receipts. A
+ * guarantor is liable only if the bank claimed from him within the guarantee period. */
+static enum gz_err add_guarantor_notices_to_evidence(struct evidence_selection_context *x)
+{
+    static const char               title[] = "向保证人发出通知的记录";
+    const struct suit_evidence_item like = {
+        .kind = "other", .annex_kind = "demand", .subject = bytes_str(title)};
+    size_t n = 0, demands = 0;
+    DEFER(free_pointer_at)
+    const struct voucher_record **rows = current_records_of_kind(x->f, "loan.notice", &n);
+    if (rows == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < n; i++)
+        if (is_notice_to_sued_guarantor(x, rows[i]) &&
+            !is_relevant_undelivered_notice(x->f, x->claim, rows[i]))
+            rows[demands++] = rows[i];
+    TRY(add_record_printout_to_evidence(x, like, title, rows, demands));
+    for (size_t i = 0; i < demands; i++) TRY(add_record_files_as_annexes(x, like, rows[i], 1));
+    return GZ_OK;
+}
+
+static bool is_first_loan_note_accelerated_by_notice(const struct loan_calc_result *a,
+                                                     const struct loan_note        *n)
+{
+    for (const struct loan_note *before = a->notes; before < n; before++)
+        if (before->is_sued && before->acceleration == n->acceleration) return false;
+    return n->is_sued && n->acceleration != NULL;
+}
+
+/* Adds the delivered notices to the evidence: the payment reminder that the suit names, and each
+ * loan note's acceleration notice. */
+static enum gz_err add_delivered_notices_to_evidence(struct evidence_selection_context *x)
+{
+    const struct loan_calc_result *a = &x->claim->calculation;
+    const struct loan_entry       *reminder = loan_latest_payment_reminder(a);
+    if (reminder != NULL)
+        TRY(add_notice_to_evidence(x, "reminder", "催收记录",
+                                   loan_claim_record_of_entry(x->claim, reminder)));
+    for (size_t i = 0; i < a->notes_n; i++)
+        if (is_first_loan_note_accelerated_by_notice(a, &a->notes[i]))
+            TRY(add_notice_to_evidence(
+                x, "acceleration", "提前到期通知记录",
+                loan_claim_record_of_entry(x->claim, a->notes[i].acceleration)));
+    return GZ_OK;
+}
+
+/* Whether the item proves the identity, guarantee or succession of somebody who is not sued, which
+ * makes it useless. */
+static bool is_about_unsued_party(const struct evidence_selection_context *x, const json_t *item)
+{
+    const json_t *defendants = json_object_get(x->suit, "defendants");
+    return spaced_list_contains_word(BYTES_LIT("identity guarantee succession"),
+                                     json_member_bytes(item, "kind")) &&
+           defendant_find_index(x->f, defendants, json_member_str(item, "about")) ==
+               json_array_size(defendants);
+}
+
+/* Adds the evidence that staff have chosen, such as an invoice, whose purpose does not follow from
+ * a record's kind. A record of another loan is skipped; validation of the suit then reports the
+ * missing evidence. */
+static enum gz_err add_evidence_chosen_by_staff(struct evidence_selection_context *x)
+{
+    JSON_EACH(item, json_object_get(x->suit, "evidence")) {
+        const struct voucher_record *r =
+            loan_record_by_evidence_number(x->f, json_member_bytes(item, "id"));
+        const bool is_added = json_member_flag(item, "is_added");
+        if (r == NULL || json_object_get(item, "is_unused") != NULL ||
+            (is_added ? is_about_unsued_party(x, item)
+                      : !spaced_list_contains_word(BYTES_LIT("cost security succession guarantee"),
+                                                   json_member_bytes(item, "kind"))))
+            continue;
+        TRY(add_evidence_item(
+            x, (struct suit_evidence_item){
+                   .kind = json_member_str(item, "kind"),
+                   .subject = json_member_bytes(item, "about"),
+                   .source_system = is_added ? BYTES_LIT("原告提供")
+                                             : loan_field_value(x->f, r, "source_system"),
+                   .title = json_member_bytes(item, "called"),
+                   .purpose = json_member_bytes(item, "proves"),
+                   .id = r->id}));
+        TRY(add_further_record_files_as_annexes(x, json_member_str(item, "kind"), r));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err render_interest_table(struct evidence_selection_context *x, const char *text,
+                                         struct buf *pdf)
+{
+    DEFER(parsed_suit_free) struct parsed_suit *suit = NULL;
+    struct paper                                table;
+    TRY(suit_parse(bytes_str(text), &suit));
+    TRY(suit_build_document_content(suit, PAPER_INTEREST, &table));
+    table.foot = BYTES_LIT("本表为起诉制作，依据的是合同、放款、还款等各自固定的记录。");
+    return court_document_render_pdf(x->l->fonts, &table, pdf);
+}
+
+/* Adds the interest calculation to the evidence, rendered from the suit's own data. If that data is
+ * incomplete, nothing is added, and validation of the suit reports the gap. */
+static enum gz_err add_interest_calculation_to_evidence(struct evidence_selection_context *x)
+{
+    static const char *const kinds[] = {
+        "loan.contract", "loan.drawdown", "loan.repayment_plan", "loan.repayment",
+        "loan.notice",   "loan.rate",     "loan.status",         NULL};
+    DEFER(buf_fini) struct buf pdf = {0};
+    struct generated_exhibit  *e;
+    DEFER(json_unref) json_t  *suit = suit_copy_with_placeholder_evidence(x->suit);
+    char                      *text = json_dumps(suit, JSON_COMPACT);
+    if (text == NULL) return GZ_MEMORY;
+    const enum gz_err drawn = x->l->fonts == NULL ? GZ_OK : render_interest_table(x, text, &pdf);
+    explicit_bzero(text, strlen(text));
+    free(text);
+    if (drawn != GZ_OK) return drawn == GZ_MALFORMED ? GZ_OK : drawn;
+    TRY(begin_exhibit_from_record_kinds(x, CALCULATION_TITLE, kinds, &e));
+    TRY(loan_claim_describe_settings_used(x->claim, &e->interest_terms));
+    e->pdf = pdf;
+    pdf = (struct buf){0};
+    return add_exhibit_to_evidence(x, "calculation", (struct bytes){NULL, 0}, BYTES_LIT("固证"), e);
+}
+
+static size_t evidence_sort_key(const struct suit_evidence_item *item)
+{
+    return suit_exhibit_kind_sort_key(bytes_str(item->kind)) +
+           (item->annex_kind != NULL ? sizeof SUIT_EXHIBIT_KINDS : 0);
+}
+
+/* Sorts the evidence items in the order of the printed evidence list, because the web UI and the
+ * phone UI identify an item by its position. */
+static void sort_evidence_items(struct suit_evidence_list *l)
+{
+    for (size_t i = 1; i < l->n; i++) {
+        const struct suit_evidence_item link = l->list[i];
+        size_t                          at = i;
+        for (; at > 0 && evidence_sort_key(&l->list[at - 1]) > evidence_sort_key(&link); at--)
+            l->list[at] = l->list[at - 1];
+        l->list[at] = link;
+    }
+}
+
+enum gz_err evidence_select_for_suit(const struct litigation_context *litigation,
+                                     const struct loan_facts *f, const struct loan_claim *claim,
+                                     const json_t *suit, struct suit_evidence_list **out)
+{
+    DEFER(suit_evidence_list_free) struct suit_evidence_list *l = calloc(1, sizeof *l);
+    if (l == NULL) return GZ_MEMORY;
+    struct evidence_selection_context x = {
+        .l = litigation, .f = f, .claim = claim, .suit = suit, .out = l};
+    TRY(add_identity_documents_to_evidence(&x));
+    TRY(add_identity_checks_to_evidence(&x));
+    TRY(add_contracts_to_evidence(&x));
+    TRY(add_loan_statement_to_evidence(&x, "drawdown", "借据及放款记录", VOUCHER_NOTE));
+    TRY(add_loan_statement_to_evidence(&x, "repayment", "还款明细", VOUCHER_REPAYMENTS));
+    TRY(add_delivered_notices_to_evidence(&x));
+    TRY(add_evidence_chosen_by_staff(&x));
+    TRY(add_interest_calculation_to_evidence(&x));
+    TRY(add_guarantor_notices_to_evidence(&x));
+    TRY(add_sole_trader_ids_to_evidence(&x));
+    TRY(add_consents_to_evidence(&x));
+    TRY(add_undelivered_notices_to_evidence(&x));
+    sort_evidence_items(l);
+    *out = l;
+    l = NULL;
+    return GZ_OK;
+}
+
+enum gz_err evidence_warn_doubtful_consents(const struct suit_evidence_list *l,
+                                            struct screening_results        *findings)
+{
+    char               text[TEXT_U64_SIZE];
+    const struct bytes fill = bytes_str(text_of_u64(l->doubtful_consents_n, text));
+    return l->doubtful_consents_n == 0
+               ? GZ_OK
+               : screening_results_add(findings, SCREENING_DRAFT_CONSENT_DOUBTFUL, &fill);
+}
+
+/* --- shrinking files that exceed the court's size limit --------------------------------------- */
+
+/* Renders a smaller copy of an oversized evidence file. The original is first verified against its
+ * record, because a copy would hide an alteration. */
+static enum gz_err render_shrunken_original(const struct litigation_context *l,
+                                            struct evidence_file file, uint64_t file_max,
+                                            struct buf *pdf)
+{
+    DEFER(buf_fini) struct buf original = {0}, certificate = {0};
+    TRY(evidence_read_file(l->bank, l->db, file.record_id, file.file_number, &original));
+    TRY(evidence_issue_court_certificate(l->bank, l->db, file, buf_bytes(&original), &certificate));
+    const struct oversized_original o = {file.record_id, buf_bytes(&original)};
+    return shrink_original_to_pdf(l->fonts, &o, file_max, pdf);
+}
+
+/* Replaces an oversized file with its smaller copy, `pdf`, in every evidence item that shows the
+ * file. Several items may show the same file, such as a contract. */
+static enum gz_err replace_file_with_smaller_copy(struct evidence_selection_context *x,
+                                                  const struct voucher_record       *r,
+                                                  unsigned file_number, struct buf *pdf)
+{
+    struct generated_exhibit *e;
+    TRY(begin_exhibit(x, SMALLER_COPY_TITLE, &r, 1, &e));
+    e->pdf = *pdf;
+    *pdf = (struct buf){0};
+    for (struct suit_evidence_item *l = x->out->list; l < x->out->list + x->out->n; l++) {
+        if (!bytes_eq(l->id, r->id) || l->file_number != file_number) continue;
+        l->exhibit = e;
+        l->is_smaller_copy = true;
+    }
+    return GZ_OK;
+}
+
+static enum gz_err report_oversized_file(const struct voucher_record *r, uint64_t size,
+                                         uint64_t file_max, bool has_copy,
+                                         struct screening_results *findings)
+{
+    enum { MB = 1024 * 1024 };
+    char size_text[24], limit_text[24];
+    (void)snprintf(size_text, sizeof size_text, "%llu", (unsigned long long)((size + MB - 1) / MB));
+    (void)snprintf(limit_text, sizeof limit_text, "%llu", (unsigned long long)(file_max / MB));
+    const struct bytes fill[] = {r->kind_label, bytes_str(size_text), bytes_str(limit_text)};
+    return screening_results_add(findings,
+                                 has_copy ? SCREENING_DRAFT_COPY : SCREENING_DRAFT_TOO_LARGE, fill);
+}
+
+static bool is_first_item_showing_file(const struct suit_evidence_list *l, size_t index)
+{
+    size_t first = 0;
+    while (first < index && !evidence_items_show_same_file(&l->list[first], &l->list[index]))
+        first++;
+    return first == index;
+}
+
+enum gz_err evidence_shrink_oversized_files(const struct litigation_context *litigation,
+                                            const struct loan_facts *f, uint64_t file_max,
+                                            struct suit_evidence_list *l,
+                                            struct screening_results  *findings)
+{
+    struct evidence_selection_context x = {.l = litigation, .f = f, .out = l};
+    for (size_t i = 0; i < l->n; i++) {
+        DEFER(buf_fini) struct buf pdf = {0};
+        uint64_t                   size = 0;
+        if (l->list[i].exhibit != NULL || !is_first_item_showing_file(l, i)) continue;
+        const struct evidence_file file = {l->list[i].id, l->list[i].file_number};
+        TRY(evidence_file_size(&x, file, &size));
+        if (size <= file_max) continue;
+        const struct voucher_record *r = loan_record_by_evidence_number(f, l->list[i].id);
+        const enum gz_err drawn = render_shrunken_original(litigation, file, file_max, &pdf);
+        if (drawn == GZ_MEMORY) return drawn;
+        if (drawn == GZ_OK) TRY(replace_file_with_smaller_copy(&x, r, file.file_number, &pdf));
+        TRY(report_oversized_file(r, size, file_max, drawn == GZ_OK, findings));
+    }
+    return GZ_OK;
+}
+
+/* --- building the evidence list --------------------------------------------------------------- */
+
+/* Adds to an item of the evidence list its event date, its cosigning date, and the printed text
+ * about the delay between the two. */
+static enum gz_err add_cosigning_delay_to_evidence_item(const struct bank       *bank,
+                                                        const struct loan_facts *f, struct bytes id,
+                                                        json_t *item)
+{
+    const struct voucher_record *r = loan_record_by_evidence_number(f, id);
+    struct fixing                dates = {0};
+    char                         delay_text[DELAY_LABEL_SIZE];
+    if (r != NULL) TRY(evidence_event_and_cosigning_dates(bank, f, r, &dates));
+    if (dates.happened.year != 0)
+        json_object_set_new(item, "happened_on", json_of_date(dates.happened));
+    if (dates.fixed.year != 0) json_object_set_new(item, "fixed_on", json_of_date(dates.fixed));
+    if (dates.is_made) json_object_set_new(item, "is_made", json_true());
+    json_object_set_new(item, "timing_tone", json_string(recording_delay_status_colour(&dates)));
+    return json_put(item, "timing", json_string(recording_delay_short_label(&dates, delay_text)));
+}
+
+static enum gz_err append_verified_evidence(const struct bank *bank, struct db *db,
+                                            const struct loan_facts         *f,
+                                            const struct suit_evidence_item *l, json_t *list)
+{
+    const struct bytes         id = l->exhibit != NULL ? bytes_str(l->exhibit->id) : l->id;
+    const struct evidence_file file = {id, l->exhibit != NULL ? 1 : l->file_number};
+    struct verified_evidence   v;
+    const enum gz_err          e = evidence_verify(bank, db, file, &v);
+    if (e == GZ_MISSING) return GZ_OK; /* a court cannot use an item without an original */
+    TRY(e);
+    json_t *item = json_pack(
+        "{s:s, s:s%, s:s%, s:I, s:o, s:s}", "kind", l->kind, "id", id.p, id.n, "source",
+        l->source_system.n == 0 ? "" : (const char *)l->source_system.p, l->source_system.n,
+        "pages", (json_int_t)v.pages, "on", json_of_date(v.recorded_on), "check", v.result_text);
+    json_object_set_new(item, "file", json_integer(file.file_number));
+    if (l->annex_kind != NULL) json_object_set_new(item, "annex", json_string(l->annex_kind));
+    json_member_set(item, "about", l->subject);
+    json_member_set(item, "called", l->title);
+    json_member_set(item, "proves", l->purpose);
+    if (l->is_smaller_copy) json_object_set_new(item, "is_copy", json_true());
+    TRY(json_append(list, item));
+    return add_cosigning_delay_to_evidence_item(bank, f, id, item);
+}
+
+enum gz_err evidence_list_verify_and_build_json(const struct bank *bank, struct db *db,
+                                                const char                      *matter,
+                                                const struct suit_evidence_list *l, json_t **out)
+{
+    DEFER(json_unref) json_t *list = json_array();
+    DEFER(loan_facts_fini)
+    struct loan_facts f = {0}; /* The loan's records are read again, to include the new exhibits. */
+    const char       *why;
+    if (list == NULL) return GZ_MEMORY;
+    TRY(loan_facts_read(bank, db, false, bytes_str(matter), &f, &why));
+    for (size_t i = 0; i < l->n; i++)
+        TRY(append_verified_evidence(bank, db, &f, &l->list[i], list));
+    *out = json_incref(list);
+    return GZ_OK;
+}

@@ -1,0 +1,65 @@
+/* Selects a suit's evidence from the loan's records: which record proves what, and which records
+ * need an exhibit because they have no file. */
+#pragma once
+#include <jansson.h>
+
+#include "app/litigation/draft/generated_exhibit.h"
+#include "app/litigation/screening_results.h"
+#include "app/loan/loan_claim_calculation.h"
+#include "document/font.h"
+#include "litigation/memory_pool.h"
+
+enum { EVIDENCE_LINKS_MAX = 400, EVIDENCE_EXHIBITS_MAX = 110 };
+
+struct suit_evidence_item {
+    /* The kind of evidence, as in a suit's JSON: identity, contract, …. */
+    const char  *kind;
+    const char  *annex_kind;  /* the kind of annex (SUIT_ANNEXES); NULL for a main item */
+    unsigned     file_number; /* which of the record's files is the evidence, from 1 */
+    struct bytes subject, source_system;
+    /* The evidence's title and what it proves, as typed by staff; may be empty. */
+    struct bytes title, purpose;
+    /* The record's evidence number. It is empty for a generated exhibit, which has its own id. */
+    struct bytes id;
+    const struct generated_exhibit *exhibit; /* NULL if the record's own file is used */
+    bool is_smaller_copy; /* the exhibit is a smaller copy of the record's file */
+};
+struct suit_evidence_list {
+    size_t                    n, exhibits_n;
+    /* How many consent files have a broken signature or were left out. */
+    size_t                    doubtful_consents_n;
+    struct suit_evidence_item list[EVIDENCE_LINKS_MAX];
+    struct generated_exhibit  exhibits[EVIDENCE_EXHIBITS_MAX];
+    /* The buffers that each exhibit's cited_records points into. */
+    struct buf                exhibit_citations[EVIDENCE_EXHIBITS_MAX];
+    /* Owns the defendants' display names that the evidence items point to. */
+    struct memory_pool        labels;
+};
+/* Frees the selected evidence. Use with DEFER. */
+void suit_evidence_list_free(struct suit_evidence_list **l);
+
+/* Selects the evidence for a suit. `suit` is the suit's JSON so far, with `claim` and `result`. Its
+ * field `evidence` has only the items that staff have named (kind, about, id), added (is_added,
+ * called, proves) or excluded (is_unused; without an id this means a generated exhibit). Records
+ * unfavourable to the bank cannot be excluded. Missing evidence is skipped, and reported when the
+ * suit is validated. Exhibits are rendered if fonts are loaded, but are not recorded yet. */
+enum gz_err evidence_select_for_suit(const struct litigation_context *l, const struct loan_facts *f,
+                                     const struct loan_claim *claim, const json_t *suit,
+                                     struct suit_evidence_list **out);
+/* Replaces each original of more than file_max bytes with a smaller copy
+ * (shrink_oversized_original.h), an exhibit that cites its record. If no copy can be made, the
+ * original stays and must be filed at the court's counter. Both cases are reported in *findings. */
+enum gz_err evidence_shrink_oversized_files(const struct litigation_context *litigation,
+                                            const struct loan_facts *f, uint64_t file_max,
+                                            struct suit_evidence_list *l,
+                                            struct screening_results  *findings);
+/* Adds a warning to *findings if a file that proves a customer's consent has a broken signature or
+ * was left out of the evidence. */
+enum gz_err evidence_warn_doubtful_consents(const struct suit_evidence_list *l,
+                                            struct screening_results        *findings);
+/* Returns the suit's evidence list as a new reference. Each item is verified (verify_evidence.h)
+ * and has its event date and cosigning date. The exhibits must be recorded and cosigned by the
+ * courts. `matter` is the loan's handle. */
+enum gz_err evidence_list_verify_and_build_json(const struct bank *bank, struct db *db,
+                                                const char                      *matter,
+                                                const struct suit_evidence_list *l, json_t **out);

@@ -1,0 +1,386 @@
+#include "app/litigation/draft/suit_fact_provenance.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/litigation/draft/screen_adverse_records.h"
+#include "app/litigation/draft/evidence_cosigning_dates.h"
+#include "app/litigation/suit/records_cited_by_exhibit.h"
+#include "app/litigation/suit/suit_to_record_field_map.h"
+#include "app/loan/loan_claim_calculation.h"
+#include "app/loan/party_classification.h"
+#include "app/loan/verify_evidence.h"
+#include "app/verify/report_fixing.h"
+#include "base/heap_cleanup.h"
+#include "base/time.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "litigation/json_value_parsers.h"
+#include "store/evidence/record.h"
+
+enum { POINTER_MAX = 128 };
+
+/* --- finding the record that each field of the suit came from --------------------------------- */
+
+static const struct suit_to_record_field note_origins[] = {
+    {"no", "note_no"}, {"drawn_on", "occurred_at"}, {"amount", "amount"}};
+static const struct suit_to_record_field rate_origins[] = {{"annual_rate", "rate"},
+                                                           {"penalty_rate", "penalty_rate"},
+                                                           {"penalty_surcharge", "penalty_rate"},
+                                                           {"day_base", "day_base"},
+                                                           {"compound_mode", "compound_rule"},
+                                                           {"maturity", "term.end"}};
+
+struct field_source_collector {
+    const struct loan_facts *f;
+    json_t                  *out;
+};
+
+static enum gz_err add_field_source(const struct field_source_collector *x,
+                                    const char                          *parent_pointer,
+                                    const struct suit_to_record_field   *o,
+                                    const struct voucher_record         *r)
+{
+    const struct bytes value = loan_field_value(x->f, r, o->record_field);
+    char               pointer[POINTER_MAX];
+    if (r == NULL || value.n == 0) return GZ_OK;
+    (void)snprintf(pointer, sizeof pointer, "%s/%s", parent_pointer, o->suit_path);
+    const struct bytes label = voucher_label(&x->f->rows, r, o->record_field);
+
+    json_t *source = json_pack(
+        "{s:o, s:o, s:o, s:o, s:o, s:o}", "label", json_of_bytes(label), "value",
+        json_of_bytes(value), "record", json_of_bytes(r->kind_label), "system",
+        json_of_bytes(loan_field_value(x->f, r, "source_system")), "at",
+        json_of_bytes(loan_field_value(x->f, r, "occurred_at")), "id", json_of_bytes(r->id));
+    return json_put(x->out, pointer, source);
+}
+
+static enum gz_err add_field_sources(const struct field_source_collector *x,
+                                     const char                          *parent_pointer,
+                                     const struct suit_to_record_field *list, size_t n,
+                                     const struct voucher_record *r)
+{
+    for (size_t i = 0; i < n; i++) TRY(add_field_source(x, parent_pointer, &list[i], r));
+    return GZ_OK;
+}
+
+/* Finds the newest record of this kind whose `field` equals `value`. */
+static enum gz_err find_record_by_field_value(const struct loan_facts *f, const char *kind,
+                                              const char *field, struct bytes value,
+                                              const struct voucher_record **out)
+{
+    DEFER(free_pointer_at)
+    const struct voucher_record **rows = calloc(f->rows.records_n + 1, sizeof(void *));
+    if (rows == NULL) return GZ_MEMORY;
+    const size_t n = voucher_list(&f->rows, kind, 0, "occurred_at", rows);
+    for (size_t i = 0; value.n > 0 && i < n; i++)
+        if (bytes_eq(loan_field_value(f, rows[i], field), value)) *out = rows[i];
+    return GZ_OK;
+}
+
+static bool record_has_interest_rate(const struct loan_facts *f, const struct voucher_record *r,
+                                     struct bytes rate)
+{
+    int32_t own = 0, wanted = 0;
+    return input_rate_decode(loan_field_value(f, r, "rate"), &own) &&
+           input_rate_decode(rate, &wanted) && own == wanted;
+}
+
+/* Returns the record that set the claim's initial rate: the drawdown, or else a later rate change
+ * or agreement. */
+static const struct voucher_record *find_source_record_of_rate(
+    const struct loan_facts *f, const struct voucher_record *drawdown, struct bytes rate)
+{
+    for (size_t i = f->rows.records_n; !record_has_interest_rate(f, drawdown, rate) && i-- > 0;) {
+        const struct voucher_record *r = &f->rows.records[i];
+        if ((record_is_current_and_of_kind(f, r, "loan.rate") ||
+             record_is_current_and_of_kind(f, r, "loan.contract")) &&
+            record_has_interest_rate(f, r, rate))
+            return r;
+    }
+    return drawdown;
+}
+
+static enum gz_err add_loan_note_sources(const struct field_source_collector *x, const json_t *suit)
+{
+    const json_t                *notes = json_object_get(suit, "notes");
+    const json_t                *asked = json_object_get(json_object_get(suit, "claim"), "notes");
+    const struct voucher_record *contract = loan_first_contract(x->f);
+    for (size_t i = 0; i < json_array_size(notes); i++) {
+        const struct voucher_record *r = NULL;
+        char                         at[POINTER_MAX / 2];
+        TRY(find_record_by_field_value(x->f, "loan.drawdown", "note_no",
+                                       json_member_bytes(json_array_get(notes, i), "no"), &r));
+        (void)snprintf(at, sizeof at, "/notes/%zu", i);
+        TRY(add_field_sources(x, at, note_origins, COUNT_OF(note_origins), r));
+        (void)snprintf(at, sizeof at, "/claim/notes/%zu", i);
+        TRY(add_field_sources(x, at, rate_origins, COUNT_OF(rate_origins), contract));
+        /* A loan note's own rate and maturity override the contract's. */
+        const struct bytes rate = json_member_bytes(json_array_get(asked, i), "annual_rate");
+        TRY(add_field_source(x, at, &rate_origins[0], find_source_record_of_rate(x->f, r, rate)));
+        TRY(add_field_source(x, at, &rate_origins[COUNT_OF(rate_origins) - 1], r));
+    }
+    return GZ_OK;
+}
+
+/* Finds the newest loan.party record with the number of the defendant d. */
+static enum gz_err find_defendant_record(const struct loan_facts *f, const json_t *d,
+                                         const struct voucher_record **out)
+{
+    DEFER(free_pointer_at)
+    const struct voucher_record **rows = calloc(f->rows.records_n + 1, sizeof(void *));
+    const json_t                 *shop_operator = json_object_get(d, "operator");
+    struct bytes                  number = json_member_bytes(d, "credit_code");
+    if (rows == NULL) return GZ_MEMORY;
+    if (number.n == 0)
+        number = json_member_bytes(shop_operator != NULL ? shop_operator : d, "id_number");
+    const size_t n = voucher_list(&f->rows, "loan.party", 0, "occurred_at", rows);
+    for (size_t i = 0; number.n > 0 && i < n; i++)
+        if (bytes_eq(party_id_or_credit_code(f, rows[i]), number)) *out = rows[i];
+    return GZ_OK;
+}
+
+static enum gz_err add_defendant_sources(const struct field_source_collector *x,
+                                         const json_t                        *defendants)
+{
+    for (size_t i = 0; i < json_array_size(defendants); i++) {
+        const json_t                *d = json_array_get(defendants, i);
+        const struct voucher_record *r = NULL;
+        char                         at[POINTER_MAX / 2];
+        TRY(find_defendant_record(x->f, d, &r));
+        (void)snprintf(at, sizeof at, "/defendants/%zu", i);
+        TRY(add_field_sources(x, at, party_origins, COUNT_OF(party_origins), r));
+    }
+    return GZ_OK;
+}
+
+enum gz_err suit_field_source_records_json(const struct loan_facts *f, const json_t *suit,
+                                           json_t **out)
+{
+    DEFER(json_unref) json_t           *sources = json_object();
+    const struct field_source_collector x = {f, sources};
+    TRY(add_field_sources(&x, "/contract", contract_origins, COUNT_OF(contract_origins),
+                          loan_first_contract(f)));
+    TRY(add_loan_note_sources(&x, suit));
+    TRY(add_defendant_sources(&x, json_object_get(suit, "defendants")));
+    *out = json_incref(sources);
+    return GZ_OK;
+}
+
+/* --- event times and recording delays --------------------------------------------------------- */
+
+struct evidence_recording_lag {
+    const struct litigation_context *l;
+    struct bytes                     occurred_at;
+    int64_t                          max_lag_s, records_n;
+    bool                             is_late;
+};
+
+static enum gz_err include_record_in_recording_lag(struct evidence_recording_lag *t,
+                                                   const struct voucher_record   *r)
+{
+    DEFER(record_fini) struct record stored = {0};
+    const struct bytes               at = voucher_recorded(r, BYTES_LIT("occurred_at"));
+    const struct kind               *kind = catalog_kind(t->l->bank->catalog, r->kind);
+    struct time                      then;
+    struct date                      day;
+    if (date_decode(at, &day) == GZ_OK) then = fixing_latest_time(day);
+    else if (time_decode(at, &then) != GZ_OK) return GZ_OK;
+    TRY(record_get(t->l->db, r->id, &stored));
+    const int64_t lag = stored.received_ms / 1000 - then.s;
+    if (lag > t->max_lag_s) t->max_lag_s = lag;
+    t->is_late = t->is_late || (kind != NULL && lag > (int64_t)kind->late_after_s);
+    t->occurred_at = at;
+    t->records_n++;
+    return GZ_OK;
+}
+
+static enum gz_err add_evidence_item_times(const struct litigation_context *l,
+                                           const struct loan_facts *f, json_t *item)
+{
+    DEFER(cited_records_fini) struct cited_records cited = {0};
+    const struct voucher_record                   *r =
+        loan_record_by_evidence_number(f, json_member_bytes(item, "id"));
+    struct evidence_recording_lag t = {.l = l};
+    struct fixing                 dates;
+    if (r == NULL) return GZ_OK;
+    TRY(evidence_event_and_cosigning_dates(l->bank, f, r, &dates));
+    json_object_set_new(item, "fixing", recording_delay_to_json(&dates));
+    TRY(cited_records_find(f, r, &cited));
+    for (size_t i = 0; i < cited.n; i++) TRY(include_record_in_recording_lag(&t, cited.rows[i]));
+    if (cited.n == 0) TRY(include_record_in_recording_lag(&t, r));
+    if (t.records_n == 0) return GZ_OK;
+    json_object_set_new(item, "happened", json_of_bytes(t.occurred_at));
+    json_object_set_new(item, "lag_s", json_integer(t.max_lag_s));
+    json_object_set_new(item, "is_late", json_boolean(t.is_late));
+    json_object_set_new(item, "records", json_integer(cited.n > 0 ? t.records_n : 0));
+    return GZ_OK;
+}
+
+enum gz_err suit_evidence_list_with_times(const struct litigation_context *l,
+                                          const struct loan_facts *f, const json_t *evidence,
+                                          json_t **out)
+{
+    DEFER(json_unref) json_t *list = json_deep_copy(evidence);
+    JSON_EACH(item, list) {
+        json_object_set_new(item, "is_intact",
+                            json_boolean(json_member_is(item, "check", EVIDENCE_INTACT)));
+        TRY(add_evidence_item_times(l, f, item));
+    }
+    *out = list == NULL ? json_array() : json_incref(list);
+    return GZ_OK;
+}
+
+/* --- building the loan's timeline ------------------------------------------------------------- */
+
+static enum gz_err add_timeline_event(json_t *list, struct bytes occurred_at, const char *tone,
+                                      const struct buf *description)
+{
+    json_t *event = json_pack("{s:o, s:o, s:s}", "at", json_of_bytes(occurred_at), "what",
+                              json_of_bytes(buf_bytes(description)), "tone", tone);
+    return json_append(list, event);
+}
+
+/* Adds an event such as "放款 300,000.00 元" (drawdown of 300,000 yuan) to the loan's timeline.
+ * labels[0] names the event. If the record has an amount in `field`, labels[1] and the amount
+ * follow. */
+static enum gz_err add_amount_timeline_event(const struct loan_facts     *f,
+                                             const struct voucher_record *r,
+                                             const char *const labels[2], const char *field,
+                                             json_t *list)
+{
+    DEFER(buf_fini) struct buf description = {0};
+    struct money               amount;
+    if (r == NULL) return GZ_OK;
+    TRY(buf_add_str(&description, labels[0]));
+    if (money_decode(loan_field_value(f, r, field), &amount) == GZ_OK) {
+        TRY(buf_add_str(&description, labels[1]));
+        TRY(money_add_grouped(amount, &description));
+        TRY(buf_add_str(&description, " 元"));
+    }
+    return add_timeline_event(list, loan_field_value(f, r, "occurred_at"), "", &description);
+}
+
+/* Whether a later record reports the outcome of this pending letter. A letter has one record for
+ * its dispatch and another for its delivery. */
+static bool has_later_delivery_report(const struct loan_facts            *f,
+                                      const struct voucher_record *const *rows, size_t n,
+                                      size_t index)
+{
+    if (!bytes_eq(loan_field_value(f, rows[index], "delivery"), BYTES_LIT("待回执"))) return false;
+    for (size_t i = index + 1; i < n; i++)
+        if (records_report_same_notice(f, rows[i], rows[index])) return true;
+    return false;
+}
+
+static enum gz_err add_notices_to_timeline(const struct loan_facts *f, json_t *list)
+{
+    DEFER(free_pointer_at)
+    const struct voucher_record **rows = calloc(f->rows.records_n + 1, sizeof(void *));
+    if (rows == NULL) return GZ_MEMORY;
+    const size_t n = voucher_list(&f->rows, "loan.notice", 0, "occurred_at", rows);
+    for (size_t i = 0; i < n; i++) {
+        DEFER(buf_fini) struct buf description = {0};
+        if (has_later_delivery_report(f, rows, n, i)) continue;
+        TRY(buf_add(&description, loan_field_value(f, rows[i], "notice_kind")));
+        TRY(buf_add_str(&description, "，"));
+        TRY(buf_add(&description, loan_field_value(f, rows[i], "delivery")));
+        TRY(add_timeline_event(list, loan_field_value(f, rows[i], "occurred_at"), "",
+                               &description));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err add_drawdowns_to_timeline(const struct loan_facts *f, json_t *list)
+{
+    DEFER(free_pointer_at)
+    const struct voucher_record **rows = calloc(f->rows.records_n + 1, sizeof(void *));
+    if (rows == NULL) return GZ_MEMORY;
+    const size_t             n = voucher_list(&f->rows, "loan.drawdown", 0, "occurred_at", rows);
+    static const char *const drawn[] = {"放款", " "};
+    for (size_t i = 0; i < n; i++)
+        TRY(add_amount_timeline_event(f, rows[i], drawn, "amount", list));
+    return GZ_OK;
+}
+
+enum gz_err suit_loan_timeline_json(const struct loan_facts *f, const json_t *suit, json_t **out)
+{
+    DEFER(json_unref) json_t  *list = json_array();
+    DEFER(buf_fini) struct buf missed = {0};
+    const struct bytes         since = json_member_bytes(suit, "overdue_since");
+    static const char *const   agreed[] = {"签订借款合同", "，"};
+    static const char *const   repaid[] = {"最近一次还款", "，剩余本金 "};
+    TRY(add_amount_timeline_event(f, loan_first_contract(f), agreed, "amount", list));
+    TRY(add_drawdowns_to_timeline(f, list));
+    TRY(add_amount_timeline_event(f, loan_newest_record_of_kind(f, "loan.repayment", 0), repaid,
+                                  "balance", list));
+    TRY(add_notices_to_timeline(f, list));
+    TRY(buf_add_str(&missed, "自该日起未按期还款"));
+    if (since.n > 0) TRY(add_timeline_event(list, since, "warn", &missed));
+    *out = json_incref(list);
+    return GZ_OK;
+}
+
+/* --- comparing the bank's booked balances with the claim -------------------------------------- */
+
+static const struct loan_note *find_loan_note(const struct loan_claim *c, struct bytes no)
+{
+    for (size_t i = 0; i < c->calculation.notes_n; i++)
+        if (bytes_eq(c->calculation.notes[i].no, no)) return &c->calculation.notes[i];
+    return NULL;
+}
+
+/* Returns a JSON row that compares a loan note's principal in the bank's books with the claimed
+ * principal. Uses the newest booked balance before the claim's cutoff date, because the claim
+ * counts no later repayment. Principal repaid since that balance is added back to the claimed
+ * principal. Returns JSON null if there is no such balance. */
+static json_t *balance_comparison_json(const struct loan_facts *f, const struct loan_claim *c,
+                                       const struct loan_note *n, struct date cutoff,
+                                       const json_t *claimed)
+{
+    const int64_t            end = cutoff.year == 0 ? INT64_MAX : date_to_days(cutoff);
+    const struct loan_entry *known = NULL;
+    json_int_t               since = 0;
+    int64_t                  repaid_fen = 0;
+    for (size_t k = n->payments_n; known == NULL && k-- > 0;) {
+        const struct loan_entry *e = n->payments[k];
+        if (e->day >= end) continue;
+        if (loan_entry_has_field(e, LOAN_BALANCE)) known = e;
+        else since++, repaid_fen += loan_sums_of_repayment(e).principal;
+    }
+    if (known == NULL || (since > 0 && n->bank_balances.repayment == NULL)) return json_null();
+    const struct voucher_record *r = loan_claim_record_of_entry(c, known);
+    const struct bytes           as_of = loan_field_value(f, r, "balance.as_of");
+    const struct bytes           principal = json_member_bytes(claimed, "principal");
+    struct money                 left;
+
+    json_t *calculated = money_decode(principal, &left) == GZ_OK
+                             ? json_of_money(money_of_fen(money_fen(left) + repaid_fen))
+                             : json_of_bytes(principal);
+    return json_pack("{s:o, s:o, s:o, s:o, s:o*}", "note", json_of_bytes(n->no), "own",
+                     json_of_bytes(loan_field_value(f, r, "balance")), "ours", calculated, "at",
+                     json_of_bytes(as_of.n > 0 ? as_of : loan_field_value(f, r, "occurred_at")),
+                     "repaid_since", since > 0 ? json_integer(since) : NULL);
+}
+
+enum gz_err suit_compare_booked_balances(const struct loan_facts *f, const json_t *suit,
+                                         json_t **out)
+{
+    DEFER(json_unref) json_t                *list = json_array();
+    DEFER(loan_claim_fini) struct loan_claim claim = {0};
+    const json_t                            *notes = json_object_get(suit, "notes");
+    const json_t     *results = json_object_get(json_object_get(suit, "result"), "notes");
+    const struct date cutoff = json_member_date(json_object_get(suit, "claim"), "cutoff");
+    const enum gz_err e = loan_claim_classify_records(f, &claim);
+    if (e != GZ_LIMIT) TRY(e);
+    for (size_t i = 0; i < json_array_size(notes); i++) {
+        const struct loan_note *n =
+            find_loan_note(&claim, json_member_bytes(json_array_get(notes, i), "no"));
+        if (n == NULL) continue;
+        json_t *row = balance_comparison_json(f, &claim, n, cutoff, json_array_get(results, i));
+        if (!json_is_null(row)) TRY(json_append(list, row));
+    }
+    *out = json_incref(list);
+    return GZ_OK;
+}

@@ -1,0 +1,88 @@
+#include "app/litigation/filing/court_api_capabilities.h"
+
+#include "app/litigation/filing/court_filing_rules.h"
+#include "app/plaintiff_responses.h"
+#include "host/alarm.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+
+/* Returns true if the court's server has the capability COURT_CAN_READ_DAY_FIELDS although its
+ * filing rules have no `capabilities` list. That is so for one release of the server. That release
+ * is recognised by the filing kind `settlement` or by one of three fields in the rules that earlier
+ * releases lack. A court can switch each of those off, so finding any one of them suffices. */
+static bool rules_imply_day_field_capability(const json_t *rules)
+{
+    static const char *const members[] = {"party_page", "verify_page", "member_names"};
+    for (size_t i = 0; i < COUNT_OF(members); i++)
+        if (json_object_get(rules, members[i]) != NULL) return true;
+    return court_accepts_filing_kind(rules, "settlement");
+}
+
+struct court_capabilities court_api_capabilities_decode(const json_t *rules)
+{
+    struct court_capabilities set = {0};
+    const json_t             *names = json_object_get(rules, "capabilities");
+    JSON_EACH(name, names)
+        if (json_is_string(name))
+            court_capabilities_add_named(&set, bytes_str(json_string_value(name)));
+    if (names == NULL && rules_imply_day_field_capability(rules))
+        court_capabilities_add(&set, COURT_CAN_READ_DAY_FIELDS);
+    return set;
+}
+
+/* Decodes the capabilities of the court's API from the stored copy of the court's filing rules.
+ * GZ_MISSING: the rules were never fetched. */
+static enum gz_err load_court_api_capabilities(struct db *db, struct court_capabilities *out)
+{
+    DEFER(court_sync_state_fini) struct court_sync_state feed = {0};
+    TRY(court_sync_state_get(db, &feed));
+    DEFER(json_unref) json_t *rules = court_filing_rules_decode(&feed);
+    if (rules == NULL) return GZ_MISSING;
+    *out = court_api_capabilities_decode(rules);
+    return GZ_OK;
+}
+
+enum gz_err court_api_has_capability(struct db *db, enum court_capability c, bool *out)
+{
+    struct court_capabilities known = {0};
+    const enum gz_err         e = load_court_api_capabilities(db, &known);
+    *out = court_capabilities_have(known, c);
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+bool court_api_accepts_filing_kind(const json_t *rules, const char *filing_kind)
+{
+    if (!court_accepts_filing_kind(rules, filing_kind)) return false;
+    return plaintiff_response_kind_of(bytes_str(filing_kind)) == RESPONSE_KINDS ||
+           court_capabilities_have(court_api_capabilities_decode(rules), COURT_CAN_TAKE_RESPONSES);
+}
+
+static bool lacks_capability_needing_warning(struct court_capabilities known,
+                                             enum court_capability     c)
+{
+    return !court_capabilities_have(known, c) && court_capability_missing_warning(c) != NULL;
+}
+
+bool alarm_on_missing_court_capabilities(struct court_capabilities known)
+{
+    const char *lacking[COURT_CAPABILITIES] = {0};
+    size_t      n = 0;
+    for (enum court_capability c = 0; c < COURT_CAPABILITIES; c++)
+        if (lacks_capability_needing_warning(known, c)) lacking[n++] = court_capability_api_name(c);
+    alarm_replace_active_subjects(ALARM_COURT_OUTDATED, lacking, n);
+    return n > 0;
+}
+
+enum gz_err add_court_capability_warnings(struct db *db, json_t *response_json)
+{
+    DEFER(json_unref) json_t *warnings = json_array();
+    struct court_capabilities known;
+    const enum gz_err         e = load_court_api_capabilities(db, &known);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    for (enum court_capability c = 0; c < COURT_CAPABILITIES; c++)
+        if (lacks_capability_needing_warning(known, c) &&
+            json_array_append_new(warnings, json_string(court_capability_missing_warning(c))) != 0)
+            return GZ_MEMORY;
+    if (json_array_size(warnings) == 0) return GZ_OK;
+    return json_object_set(response_json, "court_warnings", warnings) == 0 ? GZ_OK : GZ_MEMORY;
+}

@@ -1,0 +1,80 @@
+#include "app/litigation/filing/court_filing_rules.h"
+
+#include <stdio.h>
+
+#include "app/litigation/filing/upload_filing_files.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "intake/original.h"
+
+enum { LINES = 100, BATCH = 8 * 1024 * 1024 };
+
+json_t *court_filing_rules_decode(const struct court_sync_state *f)
+{
+    return json_parse(buf_bytes(&f->court_rules));
+}
+
+static size_t lower_of_court_and_bank_limit(const json_t *limits, const char *member,
+                                            size_t bank_limit)
+{
+    const json_int_t v = json_member_int(limits, member);
+    return v > 0 && (size_t)v < bank_limit ? (size_t)v : bank_limit;
+}
+
+struct court_limits court_get_request_limits(const struct court_sync_state *f)
+{
+    DEFER(json_unref) json_t *rules = court_filing_rules_decode(f);
+    const json_t             *limits = json_object_get(rules, "limits");
+    /* Uploads use only half of the parallel requests that the court allows, leaving the rest for
+     * staff's queries. */
+    const json_int_t          parallel = json_member_int(limits, "parallel_requests");
+    return (struct court_limits){
+        .lines = lower_of_court_and_bank_limit(limits, "batch_lines", LINES),
+        .batch = lower_of_court_and_bank_limit(limits, "batch_bytes", BATCH),
+        .piece = lower_of_court_and_bank_limit(limits, "chunk_bytes", UPLOAD_PIECE_MAX),
+        .uploads = parallel < 2 ? 1 : (size_t)parallel / 2};
+}
+
+enum gz_err court_find_code_by_name(const struct court_sync_state *f, struct bytes name,
+                                    char code[COURT_CODE_MAX + 1])
+{
+    DEFER(json_unref) json_t *rules = court_filing_rules_decode(f);
+    const json_t             *courts = json_object_get(rules, "courts");
+    if (rules == NULL) return GZ_BUSY;
+    JSON_EACH(court, courts) {
+        const char *found = json_string_value(json_object_get(court, "name"));
+        const char *its = json_string_value(json_object_get(court, "code"));
+        if (found == NULL || its == NULL || !bytes_eq(bytes_str(found), name)) continue;
+        return snprintf(code, COURT_CODE_MAX + 1, "%s", its) <= COURT_CODE_MAX ? GZ_OK : GZ_MISSING;
+    }
+    return GZ_MISSING;
+}
+
+uint64_t court_file_size_limit(const struct court_sync_state *f, const char *match_field,
+                               struct bytes match_value)
+{
+    DEFER(json_unref) json_t *rules = court_filing_rules_decode(f);
+    const json_t             *courts = json_object_get(rules, "courts");
+    if (rules == NULL) return ORIGINAL_COURT_MAX;
+    JSON_EACH(court, courts) {
+        const json_int_t max = json_member_int(court, "file_bytes");
+        if (max > 0 && bytes_eq(json_member_bytes(court, match_field), match_value))
+            return (uint64_t)max;
+    }
+    return UINT64_MAX;
+}
+
+bool court_wants_loan_records(const struct court_sync_state *f)
+{
+    DEFER(json_unref) json_t *rules = court_filing_rules_decode(f);
+    return json_member_flag(rules, "takes_records");
+}
+
+bool court_accepts_filing_kind(const json_t *rules, const char *kind)
+{
+    JSON_EACH(item, json_object_get(rules, "kinds")) {
+        const char *own = json_string_value(json_object_get(item, "kind"));
+        if (own != NULL && strcmp(own, kind) == 0) return true;
+    }
+    return false;
+}

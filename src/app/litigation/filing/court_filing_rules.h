@@ -1,0 +1,35 @@
+/* Reads the parts of the courts' filing rules (GET /v1/policy) that the bank needs. */
+#pragma once
+#include <jansson.h>
+
+#include "app/litigation/suit/court_name.h"
+#include "store/litigation/court_sync_state.h"
+
+enum { COURT_CODE_MAX = 16 };
+
+/* Parses the stored copy of the courts' filing rules. Returns a new reference, or NULL if the rules
+ * have not been fetched yet. */
+json_t *court_filing_rules_decode(const struct court_sync_state *f);
+
+/* The court's limits per request. Conservative defaults apply until the rules are known. */
+struct court_limits {
+    /* The most filings per batch, bytes per batch, and bytes per upload chunk. */
+    size_t lines, batch, piece;
+    size_t uploads; /* How many uploads may run in parallel; at least 1. */
+};
+struct court_limits court_get_request_limits(const struct court_sync_state *f);
+/* Finds the code, such as 鲁9902, of the court with this name. GZ_MISSING: that court accepts no
+ * online filings. GZ_BUSY: the rules have not been fetched yet. */
+enum gz_err         court_find_code_by_name(const struct court_sync_state *f, struct bytes name,
+                                            char code[COURT_CODE_MAX + 1]);
+/* Returns a court's limit on file size in bytes. The court is the one whose `match_field` ("name"
+ * or "code") equals `match_value`. UINT64_MAX: it sets no limit, or accepts no online filings.
+ * Until the rules are fetched, it returns the limit that is common among courts. */
+uint64_t            court_file_size_limit(const struct court_sync_state *f, const char *match_field,
+                                          struct bytes match_value);
+/* Returns true if the court wants to receive all records of each sued loan. Courts that run an
+ * earlier release of this software never do. */
+bool                court_wants_loan_records(const struct court_sync_state *f);
+/* Returns true if the courts' filing rules list this kind of filing. `rules` is their parsed JSON,
+ * and may be NULL. */
+bool                court_accepts_filing_kind(const json_t *rules, const char *kind);

@@ -1,0 +1,66 @@
+/* Handles changes to a loan's records after its suit was submitted. Documents that have not been
+ * sent yet are held back. If the court has or may have them, a person gets a task instead
+ * (changed_loan_staff_task.h). The task ends when the court receives a supplement, an amendment or
+ * a withdrawal, when the case ends, when the change is undone, or when a reviewer confirms a reason
+ * to proceed. */
+#pragma once
+#include "app/litigation/filing/changed_loan_staff_task.h"
+#include "app/litigation/correction/suit_changes_since_draft.h"
+#include "store/litigation/filing.h"
+
+/* Checks whether the loan's records have changed since the suit was drafted. Holds back unsent
+ * documents, and raises, updates or ends the staff's task to tell the court. Call this outside a
+ * transaction. */
+enum gz_err suit_check_loan_changes(const struct litigation_context *l, const struct suit *s);
+/* Checks an already loaded suit for changed records, as suit_check_loan_changes does, and may
+ * reload the suit's filings. `found` is NULL, or a fresh result of suit_changes_find_since_draft,
+ * which usually saves comparing the loan again. */
+enum gz_err loaded_suit_check_loan_changes(const struct litigation_context *l,
+                                           struct loaded_suit *s, const struct suit_changes *found);
+/* suit_get_loan_change_task reads the staff task that is raised when a loan's records change after
+ * its suit was filed. suit_list_loan_changes_since_filing lists those changes. *out is empty if
+ * there is no such task. */
+enum gz_err suit_get_loan_change_task(struct db *db, const struct suit *s,
+                                      struct changed_loan_task *out);
+enum gz_err suit_list_loan_changes_since_filing(const struct litigation_context *l,
+                                                struct loaded_suit *s, struct suit_changes *out);
+
+/* The changes to a loan that an amendment reports to the court: those with the given `reasons`, up
+ * to the record with the sequence number `seq`. The staff's task to report changes stays open for
+ * any other reason or later record. */
+struct changes_covered_by_amendment {
+    uint64_t seq;
+    unsigned reasons; /* bits of enum suit_outdated_reason */
+};
+#define ALL_CHANGES ((struct changes_covered_by_amendment){UINT64_MAX, ~0u})
+/* Attaches an amendment to the staff task about the loan's changed records. That task belongs to
+ * the filing that opened the suit, main_filing_id. Call this in the transaction that stores the
+ * amendment. The changes count as reported once the court has received the amendment. */
+enum gz_err amendment_attach_to_loan_change_task(struct db *db, int64_t main_filing_id,
+                                                 int64_t                             amendment_id,
+                                                 struct changes_covered_by_amendment covered);
+/* Marks changes to the loan's records as reported to the court, for an amendment that the court
+ * already has on paper. Call this in a transaction. */
+enum gz_err suit_mark_loan_changes_reported(struct db *db, const struct suit *s,
+                                            struct changes_covered_by_amendment covered);
+
+/* Lets a filed suit proceed although its loan's records have changed. One person gives a reason. A
+ * reviewer then calls this again to confirm it, and may pass the same reason to make sure that it
+ * is unchanged. GZ_MISSING: no changes await a decision. GZ_MALFORMED and GZ_CONFLICT are explained
+ * in *why. */
+enum gz_err suit_proceed_despite_loan_changes(struct db *db, const struct account *by,
+                                              struct bytes reference, struct bytes reason,
+                                              struct buf *why);
+
+/* Checks that a filing's documents are still current, right before a robot submits them on a
+ * court's website. GZ_CONFLICT, explained in *why: the documents are outdated. */
+enum gz_err filing_check_current_before_send(const struct litigation_context *l, int64_t filing_id,
+                                             struct buf *why);
+/* Stops an outdated, unsent filing from being sent. On success it returns GZ_BUSY instead of
+ * GZ_OK. */
+enum gz_err outdated_filing_hold_back(struct db *db, int64_t filing_id);
+/* Holds back a filing whose documents are outdated, and then returns GZ_BUSY. Call this before
+ * sending the filing through the API. On GZ_OK the filing may be sent as long as the loan has no
+ * record after the sequence number *seq; a *seq of 0 sets no such condition. */
+enum gz_err filing_hold_back_if_outdated(const struct litigation_context *l, const struct filing *f,
+                                         uint64_t *seq);

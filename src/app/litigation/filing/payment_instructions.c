@@ -1,0 +1,322 @@
+#include "app/litigation/filing/payment_instructions.h"
+
+#include <string.h>
+
+#include "app/litigation/history/court_sent_operative_part.h"
+#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/settings/suit_settings.h"
+#include "app/loan/conflicting_borrowers.h"
+#include "host/host.h"
+
+enum { ACCOUNT_TAIL = 4 };
+
+void payment_instructions_fini(struct payment_instructions *p)
+{
+    pool_fini(&p->pool);
+    *p = (struct payment_instructions){0};
+}
+
+static bool represents_borrower(const struct person_role_in_loan *person)
+{
+    return person->role == PERSON_BORROWER || person->role == PERSON_OWNER;
+}
+
+static bool is_served_with_suit(const struct loan_seen_by_party *l, const char *suit)
+{
+    return suit != NULL && l->served->suit != NULL && strcmp(l->served->reference, suit) == 0;
+}
+
+struct party_history_keys party_history_keys_of(const struct loan_seen_by_party *l,
+                                                const char                      *suit)
+{
+    const struct person_viewing_suit        who = suit_viewer_from_loan_party(l->facts, l->person);
+    const struct participant_list_as_filed *participant_list =
+        suit_as_filed_participants_at(&l->served->on_file, NULL);
+    const struct bytes        numbers[] = {who.credit_code, who.id_number};
+    struct party_history_keys keys = {0};
+    if (!is_served_with_suit(l, suit)) {
+        for (size_t i = 0; i < COUNT_OF(numbers); i++)
+            if ((keys.keys[keys.n] = loan_history_find_party_key(l->history, numbers[i])) != NULL)
+                keys.n++;
+        return keys;
+    }
+    for (size_t i = 0;
+         i < participant_list->n && i < PARTY_PLACE_MAX && keys.n < COUNT_OF(keys.keys); i++) {
+        if ((l->served->participant_bits >> (i + 1) & 1) == 0) continue;
+        const char *key =
+            loan_history_find_party_key(l->history, bytes_str(participant_list->all[i].id_number));
+        keys.keys[keys.n++] = key == NULL ? "" : key;
+    }
+    return keys;
+}
+
+static struct payer_liability liability_under_contract(const struct loan_seen_by_party *l)
+{
+    struct payer_liability          who = {LIABLE_DEBTOR, .today = l->history->day};
+    const struct party_history_keys keys = party_history_keys_of(l, NULL);
+    if (represents_borrower(l->person)) return who;
+    who.liability = l->person->role == PERSON_GUARANTOR ? LIABLE_JOINT : LIABLE_COLLATERAL;
+    for (size_t i = 0; i < keys.n; i++) {
+        const struct party_in_history *party = loan_history_party_by_key(l->history, keys.keys[i]);
+        if (!party->is_guarantor) continue;
+        who.liability = party->mode == GUARANTEE_MODE_GENERAL ? LIABLE_GENERAL : LIABLE_JOINT;
+        who.max_liability = party->max_guarantee_fen;
+        break;
+    }
+    return who;
+}
+
+/* --- gathering the facts of a suit that determine the amount due ------------------------------ */
+
+static enum gz_err calculate_party_share_of_debt(const struct loan_seen_by_party *l,
+                                                 const char *suit, struct loan_debt *out)
+{
+    const struct party_history_keys keys = party_history_keys_of(l, suit);
+    bool                            is_unnamed = false;
+    *out = (struct loan_debt){0};
+    for (size_t i = 0; i < keys.n; i++) {
+        struct loan_debt one;
+        TRY(loan_debt_on_day(l->history, (struct debt_suit_and_party_filter){suit, keys.keys[i]},
+                             l->history->day, &one));
+        is_unnamed |= one.liability == LIABLE_UNNAMED;
+        if (one.liability > out->liability) *out = one;
+    }
+    /* A person with several roles in the suit is free of liability only if the judgment's operative
+     * part names every role. */
+    if (is_unnamed && out->liability == LIABLE_NONE) *out = (struct loan_debt){0};
+    return GZ_OK;
+}
+
+/* Returns true if staff's entries show that the decision was served on the person or is final. For
+ * a suit filed on paper there is no other source. */
+static bool was_decision_served_per_staff(const struct loan_seen_by_party *l, const char *suit)
+{
+    const struct party_history_keys keys = party_history_keys_of(l, suit);
+    const struct loan_event        *filed = suit_last_event_of_kinds(l->history, suit, ON(FILED));
+    const enum loan_event_kind      service =
+        suit_summarise_decision(l->history, suit).is_decided_on_appeal ? EVENT_FINAL_SERVED
+                                                                            : EVENT_DECISION_SERVED;
+    for (size_t i = 0; filed != NULL && i < keys.n; i++) {
+        if (!identifier_list_contains(filed->parties, bytes_str(keys.keys[i]))) continue;
+        POOL_EACH(e, l->history->events)
+            if (bytes_equal_c_string(e->suit, suit) &&
+                (e->kind == EVENT_EFFECTIVE ||
+                 ((e->kind == service || e->kind == EVENT_SETTLEMENT_SERVED) &&
+                  bytes_equal_c_string(e->party, keys.keys[i]))))
+                return true;
+    }
+    return false;
+}
+
+static bool is_suit_decided(const struct loan_history *h, const struct suit_in_history *suit)
+{
+    return suit->is_end_unknown || suit_has_known_decision(h, suit->reference);
+}
+
+/* Returns true if the court has sent a mediated settlement whose next instalment differs from that
+ * of the agreed repayment plan. */
+static bool is_plan_superseded(const struct agreed_repayment_plan *plan,
+                               const struct suit_in_history       *suit)
+{
+    const struct court_operative_part *sent = court_operative_part_to_prefill(suit);
+    const struct dated_sum             next = plan->standing.next_instalment;
+    int64_t due = plan->paid_before_cut_off > 0 ? plan->paid_before_cut_off : 0;
+    if (sent == NULL || sent->part.document_kind != DECIDED_BY_SETTLEMENT) return false;
+    for (size_t i = 0; i < sent->part.terms.instalments_n; i++) {
+        const struct dated_sum one = sent->part.terms.instalments[i];
+        due += one.amount;
+        if (one.day == next.day) return due != plan->standing.paid + next.amount;
+    }
+    return true;
+}
+
+/* Returns the status of the repayment plan that a person is shown once the suit is decided. A
+ * running plan applies until the person is served with the mediated settlement (调解书), even if
+ * staff have already entered that settlement. If the served settlement has other terms than the
+ * plan, no plan is returned, so no amount is shown until staff have entered the new terms. */
+static struct instalment_plan_status plan_status_after_decision(
+    const struct agreed_repayment_plan *plan, const struct suit_in_history *suit,
+    const struct amount_due_case_facts *c)
+{
+    if (plan->status_if_not_replaced.state == INSTALMENT_PLAN_RUNNING && !c->is_decision_served &&
+        !c->debt.is_in_force)
+        return plan->status_if_not_replaced;
+    const bool is_over = plan->standing.state == INSTALMENT_PLAN_RUNNING && c->is_decision_served &&
+                         is_plan_superseded(plan, suit);
+    return is_over ? (struct instalment_plan_status){0} : plan->standing;
+}
+
+static enum gz_err gather_payment_case_facts(const struct loan_seen_by_party *l, const char *suit,
+                                             struct amount_due_case_facts *c)
+{
+    const struct loan_history          *h = l->history;
+    const struct defendant_case_status *at = &l->served->party_status;
+    const struct suit_in_history       *held =
+        suit == NULL ? NULL : loan_history_suit_by_reference(h, suit);
+    c->plan = h->plan.standing;
+    c->is_served = is_served_with_suit(l, suit) && at->stage != PARTY_DROPPED;
+    c->is_decided = held != NULL && is_suit_decided(h, held);
+    TRY(loan_debt_on_day(
+        h, (struct debt_suit_and_party_filter){.suit = c->is_served || c->is_decided ? suit : NULL},
+        h->day, &c->debt));
+    if (held == NULL || !c->is_decided) return GZ_OK;
+    c->is_decision_served = is_served_with_suit(l, suit) ? at->may_see_decision
+                                                         : was_decision_served_per_staff(l, suit);
+    c->decided_on = suit_summarise_decision(h, suit).on;
+    c->plan = plan_status_after_decision(&h->plan, held, c);
+    if (!c->is_decision_served || held->part == NULL) return GZ_OK;
+    c->mediation_terms = judgment_instalment_status(h, held->part, NULL);
+    POOL_EACH(e, h->events)
+        c->has_no_assets |=
+            e->choice == ENFORCEMENT_END_NO_ASSETS && bytes_equal_c_string(e->suit, suit);
+    return calculate_party_share_of_debt(l, suit, &c->party_share);
+}
+
+/* --- calculating what is due on loan notes outside the suit or repayment plan ----------------- */
+
+static bool is_loan_note_claimed_by_suit(const struct loan_history *h, const char *suit,
+                                         struct bytes note)
+{
+    const struct loan_event *filed = suit_last_event_of_kinds(h, suit, ON(FILED));
+    return filed == NULL || filed->notes.n == 0 || identifier_list_contains(filed->notes, note);
+}
+
+static bool is_note_paid_under_decision(const struct loan_history *h, const char *note_key)
+{
+    bool is_paid = false;
+    POOL_EACH(suit, h->suits)
+        if (is_suit_decided(h, suit) &&
+            is_loan_note_claimed_by_suit(h, suit->reference, bytes_str(note_key)))
+            is_paid = suit->paid_on.year != 0;
+    return is_paid;
+}
+
+/* Returns true if the loan note is already accounted for by `due`, the amount due under the suit,
+ * or by an earlier decision or repayment plan. */
+static bool is_loan_note_accounted_for(const struct loan_history *h, const struct payment_due *due,
+                                       const struct loan_note_in_history *note, bool is_served)
+{
+    const struct bytes key = bytes_str(note->key);
+    POOL_EACH(suit, h->suits)
+        if (is_suit_decided(h, suit) && is_loan_note_claimed_by_suit(h, suit->reference, key))
+            return true;
+    if (agreed_plan_is_in_force(&h->plan) && identifier_list_contains(h->plan.notes, key))
+        return true;
+    if (due->ground == GROUND_SOLD) return true;
+    if (due->ground == GROUND_CONTRACT || agreed_plan_is_in_force(&h->plan)) return false;
+    return loan_sums_total(note->overdue) > 0 &&
+           (!is_served || is_loan_note_claimed_by_suit(h, loan_newest_suit_reference(h), key));
+}
+
+/* Calculates what the person must pay on the loan notes that are not in the list `covered`. The
+ * amount is unknown if a second suit is decided or an overdue note was sold. */
+static enum gz_err amount_due_on_other_notes(const struct loan_seen_by_party    *l,
+                                             const struct amount_due_case_facts *c,
+                                             struct identifier_list              covered,
+                                             struct payment_due                 *out)
+{
+    const struct loan_history       *h = l->history;
+    const struct payer_liability     who = liability_under_contract(l);
+    const struct customer_loan_query ask = {
+        l->facts, suit_settings_interest_rules(l->settings, l->facts), h->day, covered};
+    struct loan_debt             all;
+    struct customer_loan_summary loan;
+    struct loan_sums             arrears = {0};
+    size_t                       decided = 0;
+    TRY(loan_debt_on_day(h, (struct debt_suit_and_party_filter){0}, h->day, &all));
+    POOL_EACH(suit, h->suits) decided += is_suit_decided(h, suit);
+    *out = (struct payment_due){
+        .kind = decided > 1 && all.sums.total > c->debt.sums.total ? PAY_UNKNOWN : PAY_NOTHING};
+    if (out->kind == PAY_UNKNOWN || (covered.n > 0 && covered.n == h->notes.n)) return GZ_OK;
+    TRY(customer_loan_summary_calculate(&ask, &loan));
+    if (loan.overdue_since.year != 0 && !all.is_sold && !all.has_unreliable_records) {
+        const enum gz_err e = customer_loan_calculate_arrears(&ask, &arrears);
+        if (e != GZ_MISSING) TRY(e);
+    }
+    *out = payment_due_under_contract(&who, &loan, loan_sums_total(arrears));
+    return GZ_OK;
+}
+
+static enum gz_err calculate_payment_due(const struct loan_seen_by_party *l,
+                                         struct payment_instructions     *out)
+{
+    const struct loan_history   *h = l->history;
+    const char                  *suit = loan_newest_suit_reference(h);
+    const struct payer_liability who = liability_under_contract(l);
+    struct amount_due_case_facts c = {0};
+    struct customer_loan_summary loan = {0};
+    struct identifier_list       covered = {0};
+    struct payment_due           other;
+    TRY(gather_payment_case_facts(l, suit, &c));
+    if (!c.is_decided && (c.is_served || c.plan.state != INSTALMENT_PLAN_NONE))
+        TRY(customer_loan_summary_as_of_today(
+            l->facts, suit_settings_interest_rules(l->settings, l->facts), h->day, &loan));
+    c.are_records_complete = loan.is_up_to_date;
+    out->due = payment_due_under_plan_or_suit(&who, &c);
+    out->decision_deadline = payment_deadline_under_decision(&out->due, &c);
+    if (out->due.ground == GROUND_MEDIATION_BROKEN ||
+        (out->due.ground == GROUND_MEDIATION && c.mediation_terms.state != INSTALMENT_PLAN_NONE))
+        out->mediated_settlement = loan_history_suit_by_reference(h, suit)->part;
+    POOL_EACH(note, h->notes) {
+        const struct bytes key = bytes_str(note->key);
+        if (is_loan_note_accounted_for(h, &out->due, note, c.is_served))
+            POOL_APPEND(&out->pool, covered, &key);
+        if (agreed_plan_has_settled_note(&h->plan, note->key, h->day) ||
+            is_note_paid_under_decision(h, note->key))
+            POOL_APPEND(&out->pool, out->settled_notes, &key);
+    }
+    if (out->due.ground != GROUND_CONTRACT) out->notes_without_schedule = covered;
+    TRY(amount_due_on_other_notes(l, &c, covered, &other));
+    const bool is_silent = out->due.kind == PAY_NOTHING &&
+                           (out->due.ground == GROUND_CONTRACT || other.kind != PAY_NOTHING);
+    if (is_silent) out->due = other;
+    else out->due.has_other_notes_due = other.kind != PAY_NOTHING;
+    return pool_check_allocations(&out->pool);
+}
+
+/* --- choosing the bank account that the debtor should pay into -------------------------------- */
+
+struct bytes repayment_account_last_digits(const struct loan_facts          *f,
+                                           const struct person_role_in_loan *person)
+{
+    const struct bytes account = loan_field_value(f, loan_first_contract(f), "repay.account");
+    if (!represents_borrower(person) || account.n < ACCOUNT_TAIL ||
+        loan_has_conflicting_borrowers(f))
+        return (struct bytes){0};
+    return bytes_slice(account, account.n - ACCOUNT_TAIL, account.n);
+}
+
+/* Chooses the account to pay into. After a decision the bank's own account is preferred, because
+ * the borrower's may be frozen. */
+static struct payee_account choose_payment_account(const struct loan_seen_by_party *l,
+                                                   const struct payment_due        *due)
+{
+    const struct branch_account bank = suit_settings_repayment_account(l->settings, l->facts);
+    const struct bytes          tail = repayment_account_last_digits(l->facts, l->person);
+    const bool is_judged = due->kind == PAY_JUDGED || due->ground == GROUND_JUDGMENT ||
+                           due->ground == GROUND_MEDIATION ||
+                           due->ground == GROUND_MEDIATION_BROKEN;
+    if (due->ground == GROUND_SOLD) return (struct payee_account){.phone = bank.phone};
+    if (bank.number.n == 0 || (tail.n > 0 && !is_judged))
+        return (struct payee_account){.borrower_account_digits = tail, .phone = bank.phone};
+    return (struct payee_account){
+        .name = bank.name,
+        .number = bank.number,
+        .bank = bank.bank,
+        .contract_no = loan_field_value(l->facts, loan_first_contract(l->facts), "contract_no"),
+        .phone = bank.phone};
+}
+
+enum gz_err payment_instructions_calculate(const struct loan_seen_by_party *loan,
+                                           struct payment_instructions     *out)
+{
+    const bool is_blind = loan->history == NULL || loan_has_conflicting_borrowers(loan->facts);
+    const enum gz_err e = is_blind ? GZ_MISSING : calculate_payment_due(loan, out);
+    if (e == GZ_MEMORY) return e;
+    if (e != GZ_OK) out->due = (struct payment_due){.kind = PAY_UNKNOWN};
+    if (e != GZ_OK && e != GZ_MISSING)
+        log_line(LOG_WARNING, "phone", "a sum cannot be told: %s", err_name(e));
+    if (!loan_has_conflicting_borrowers(loan->facts))
+        out->account = choose_payment_account(loan, &out->due);
+    return GZ_OK;
+}

@@ -1,0 +1,238 @@
+#include "app/litigation/filing/review_suit_draft.h"
+
+#include <stdio.h>
+
+#include "app/error_advice.h"
+#include "app/litigation/correction/suit_changes_since_draft.h"
+#include "app/litigation/deadline/screen_expired_rights.h"
+#include "app/litigation/draft/render_suit_documents.h"
+#include "app/litigation/filing/file_suit.h"
+#include "app/litigation/filing/draft_change_requests.h"
+#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/suit/suit_content_encryption.h"
+#include "app/loan/join_matters.h"
+#include "base/beijing.h"
+#include "base/refusal.h"
+#include "base/text.h"
+#include "host/host.h"
+#include "store/evidence/audit.h"
+#include "store/evidence/matter.h"
+#include "store/litigation/suit_handover.h"
+
+static const char wrong_state[] = "本案当前状态不支持该操作";
+static const char redrafted_message[] = "本案已重新起草：请先查看新版本";
+
+/* Checks that the user may review the suit. A reviewer must not have drafted this version, nor be
+ * the officer in charge of the suit, which is possible after a change of role. That officer may
+ * drop the suit without being a reviewer. */
+static enum gz_err check_user_may_review(struct db *db, const struct account *by,
+                                         enum suit_draft_action act, const struct suit *s,
+                                         struct buf *why)
+{
+    const struct permission_request review = account_build_permission_request(by, ACT_SUIT_REVIEW);
+    int64_t                         officer;
+    TRY(suit_officer_get(db, s->id, &officer));
+    if (act == SUIT_DROP && (officer == by->id || account_role_allows(by, ACT_SUIT_REVIEW)))
+        return GZ_OK;
+    const enum act asked = act == SUIT_DROP ? ACT_SUIT_DROP : ACT_SUIT_REVIEW;
+    if (!account_role_allows(by, ACT_SUIT_REVIEW))
+        return refuse(why, GZ_DENIED, permission_refusal(asked));
+    if (permission_breaks_separation_of_duties(
+            &review, &(struct permission_target){.earlier_actor = s->drafted_by}))
+        return refuse(why, GZ_DENIED, "本人起草的诉讼须由另一人复核");
+    return officer == by->id ? refuse(why, GZ_DENIED, "本人经办的案件须由另一人复核") : GZ_OK;
+}
+
+enum gz_err suit_check_review_allowed(struct db *db, const struct account *by,
+                                      enum suit_draft_action act, const struct suit *s,
+                                      struct buf *why)
+{
+    enum suit_draft_state state = s->state;
+    TRY(check_user_may_review(db, by, act, s, why));
+    return suit_draft_apply_action(&state, act) == GZ_OK ? GZ_OK
+                                                         : refuse(why, GZ_CONFLICT, wrong_state);
+}
+
+/* The data about a suit and its loan that is read before the transaction that approves the suit. */
+struct suit_approval_snapshot {
+    /* The sequence number of the loan's newest record when the draft was checked for changes. */
+    uint64_t                 newest_record_seq;
+    struct hash              content_hash;
+    struct screening_results screening; /* the screening results, with the deadlines as of today */
+};
+static void suit_approval_snapshot_fini(struct suit_approval_snapshot *b)
+{
+    screening_results_fini(&b->screening);
+}
+
+/* Validates the documents of the version to be approved once more. Errors block the approval, and
+ * warnings need the reviewer's confirmation. */
+static enum gz_err validate_documents_for_approval(const struct litigation_context     *l,
+                                                   const struct suit_review_request    *r,
+                                                   const struct suit                   *s,
+                                                   const struct suit_approval_snapshot *snapshot,
+                                                   struct buf                          *why)
+{
+    DEFER(buf_fini) struct buf                  text = {0};
+    DEFER(parsed_suit_free) struct parsed_suit *suit = NULL;
+    const struct suit_document_problems        *defects;
+    bool                                        has_notices = snapshot->screening.warnings_n > 0;
+    if (!hash_eq(snapshot->content_hash, s->content_hash))
+        return refuse(why, GZ_CONFLICT, redrafted_message);
+    TRY(refuse_if_rights_expired(&snapshot->screening, why));
+    TRY(suit_content_decrypt_suit_json(l->bank, l->db, s, &text));
+    TRY(suit_parse(buf_bytes(&text), &suit));
+    TRY(suit_validation_errors(suit, &defects));
+    for (const struct suit_document_problem *d = defects->first; d != NULL; d = d->next) {
+        if (rule_is_superseded_by_deadline_check(d->rule)) continue;
+        if (screening_finding_definition_of(d->rule)->level == SCREENING_STOP)
+            return refuse(why, GZ_CONFLICT, advice_text_for_web(ADVICE_CHECKS_FAILED));
+        has_notices = true;
+    }
+    if (has_notices && !r->are_warnings_confirmed)
+        return refuse(why, GZ_CONFLICT, advice_text_for_web(ADVICE_WARNINGS_UNCONFIRMED));
+    return GZ_OK;
+}
+
+static enum gz_err check_review_request(struct db *db, const struct account *by,
+                                        const struct suit_review_request *r, const struct suit *s,
+                                        struct buf *why)
+{
+    TRY(check_user_may_review(db, by, r->action, s, why));
+    if (r->version != 0 && r->version != s->version)
+        return refuse(why, GZ_CONFLICT, redrafted_message);
+    if (r->action != SUIT_APPROVE &&
+        (!text_says_something(r->reason) || r->reason.n > SUIT_NOTE_MAX))
+        return refuse(why, GZ_MALFORMED, "请说明理由，最多166个汉字");
+    return GZ_OK;
+}
+
+static enum gz_err store_review(const struct litigation_context *l, const struct account *by,
+                                const struct suit_review_request *r, int64_t now_ms, struct suit *s)
+{
+    static const char *const actions[] = {[SUIT_APPROVE] = "suit_approved",
+                                          [SUIT_RETURN] = "suit_returned",
+                                          [SUIT_DROP] = "suit_dropped"};
+    struct matter            m;
+    const bool               is_approved = r->action == SUIT_APPROVE;
+    s->approved_by = is_approved ? by->id : 0;
+    s->approved_ms = is_approved ? now_ms : 0;
+    (void)snprintf(s->note, sizeof s->note, "%.*s", (int)r->reason.n,
+                   r->reason.n == 0 ? "" : (const char *)r->reason.p);
+    TRY(suit_update(l->db, s));
+    TRY(matter_get_id(l->db, s->matter_id, &m));
+    const struct audit a = {.at_ms = now_ms,
+                            .action = bytes_str(actions[r->action]),
+                            .matter = bytes_str(m.handle),
+                            .who = bytes_str(by->name),
+                            .detail = bytes_str(s->reference)};
+    return audit_add(l->db, &a);
+}
+
+enum gz_err suit_drop_if_not_at_court(const struct litigation_context *l, const struct account *by,
+                                      const char *reference, const char *reason)
+{
+    DEFER(suit_fini) struct suit     s = {0};
+    DEFER(buf_fini) struct buf       why = {0};
+    const struct suit_review_request r = {.action = SUIT_DROP, .reason = bytes_str(reason)};
+    bool                             is_free = false;
+    TRY(suit_get(l->db, bytes_str(reference), &s));
+    TRY(suit_draft_apply_action(&s.state, SUIT_DROP));
+    TRY(suit_abandon_filing(l->db, &s, &is_free, &why));
+    return is_free ? store_review(l, by, &r, time_to_ms(clock_now()), &s) : GZ_CONFLICT;
+}
+
+/* Drops a suit on which nothing is overdue. GZ_CONFLICT: it was not dropped, because it has been
+ * redrafted or a court may have it. */
+static enum gz_err drop_suit_of_repaid_loan(const struct litigation_context *l,
+                                            const struct account *by, const struct suit *seen,
+                                            uint64_t seq)
+{
+    DEFER(suit_fini) struct suit s = {0};
+    DEFER(buf_fini) struct buf   why = {0};
+    DB_BEGIN(l->db);
+    TRY(suit_get_by_id(l->db, seen->id, &s));
+    if (!hash_eq(s.content_hash, seen->content_hash)) return GZ_CONFLICT;
+    TRY(suit_check_no_new_records(l->db, &s, seq, &why));
+    TRY(suit_drop_if_not_at_court(l, by, s.reference, "已无逾期未还款项"));
+    return db_commit(l->db);
+}
+
+static enum gz_err check_court_replies_unchanged(const struct litigation_context *l,
+                                                 struct loaded_suit *s, struct buf *why)
+{
+    DEFER(change_requests_fini) struct draft_change_requests d = {0};
+    TRY(change_requests_read_with_answers(l, s->row->matter_id, s, &d));
+    if (!d.replies_differ_from_draft) return GZ_OK;
+    return refuse(why, GZ_CONFLICT,
+                  "起草后对法院的答复有变更，补正说明仍为原内容：请重新起草，再由另一人复核");
+}
+
+enum gz_err suit_check_draft_up_to_date(const struct litigation_context *l,
+                                        const struct account *by, const struct suit *s,
+                                        uint64_t *newest_record_seq, struct buf *why)
+{
+    DEFER(suit_changes_fini) struct suit_changes c = {0};
+    DEFER(loaded_suit_fini) struct loaded_suit   loaded = loaded_suit_init(l->bank, l->db, s);
+    TRY(join_matters_all(l->bank, l->db));
+    TRY(suit_changes_find_since_draft(l, &loaded, &c));
+    *newest_record_seq = c.seq;
+    if (c.rows == NULL) return check_court_replies_unchanged(l, &loaded, why);
+    if (!c.is_settled || drop_suit_of_repaid_loan(l, by, s, c.seq) != GZ_OK)
+        return suit_changes_refuse_if_any(&c, why);
+    TRY(suit_changes_describe(&c, why));
+    return refuse(why, GZ_CONFLICT, "。已无逾期未还款项，本案已放弃起诉");
+}
+
+/* Runs the checks for approving a suit that may read the whole loan, and must therefore run before
+ * the approval's transaction. Other errors, such as a missing suit, are reported later, in the
+ * transaction. */
+static enum gz_err check_loan_before_approval(const struct litigation_context  *l,
+                                              const struct account             *by,
+                                              const struct suit_review_request *r, struct time now,
+                                              struct suit_approval_snapshot *snapshot,
+                                              struct buf                    *why)
+{
+    DEFER(suit_fini) struct suit s = {0};
+    const enum gz_err            e = suit_get(l->db, r->reference, &s);
+    if (e == GZ_MISSING) return GZ_OK;
+    TRY(e);
+    TRY(check_user_may_review(l->db, by, r->action, &s, why));
+    TRY(suit_check_draft_up_to_date(l, by, &s, &snapshot->newest_record_seq, why));
+    snapshot->content_hash = s.content_hash;
+    DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_init(l->bank, l->db, &s);
+    return rescreen_draft_for_expired_rights(l, &loaded, date_in_beijing(now),
+                                             &snapshot->screening);
+}
+
+enum gz_err suit_apply_review(const struct litigation_context *l, const struct account *by,
+                              const struct suit_review_request *r, struct time now, struct buf *why)
+{
+    DEFER(suit_fini) struct suit                                     s = {0};
+    DEFER(suit_approval_snapshot_fini) struct suit_approval_snapshot basis = {0};
+    assert(r->action != SUIT_DRAFT);
+    if (r->action == SUIT_APPROVE) TRY(check_loan_before_approval(l, by, r, now, &basis, why));
+    const bool may_be_pending =
+        r->action == SUIT_DROP && !suit_has_ended_without_judgment(l, r->reference);
+    DB_BEGIN(l->db);
+    enum gz_err e = suit_get(l->db, r->reference, &s);
+    if (e == GZ_MISSING) return refuse(why, e, "该编号的案件不存在");
+    TRY(e);
+    TRY(check_review_request(l->db, by, r, &s, why));
+    if (r->action == SUIT_APPROVE) {
+        TRY(validate_documents_for_approval(l, r, &s, &basis, why));
+        TRY(suit_check_no_new_records(l->db, &s, basis.newest_record_seq, why));
+    }
+    bool is_free = true;
+    if (may_be_pending) TRY(suit_abandon_filing(l->db, &s, &is_free, why));
+    /* The court may have the suit, so it is not dropped. Its filing's new state is still
+     * committed. */
+    if (!is_free) {
+        TRY(db_commit(l->db));
+        return GZ_CONFLICT;
+    }
+    e = suit_draft_apply_action(&s.state, r->action);
+    if (e != GZ_OK) return refuse(why, e, wrong_state);
+    TRY(store_review(l, by, r, now.s * 1000 + now.ns / 1000000, &s));
+    return db_commit(l->db);
+}

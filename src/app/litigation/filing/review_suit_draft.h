@@ -1,0 +1,40 @@
+/* The review of a suit by someone other than its drafter: approving it, returning it with a reason,
+ * or dropping it. */
+#pragma once
+#include "app/litigation/litigation_context.h"
+#include "base/time.h"
+#include "store/litigation/suit_table.h"
+#include "store/people/user_account.h"
+
+struct suit_review_request {
+    enum suit_draft_action action; /* any action except SUIT_DRAFT */
+    struct bytes           reference;
+    uint64_t               version; /* the version that was reviewed; 0: any */
+    bool are_warnings_confirmed;    /* the reviewer confirms having read the warnings (提醒) */
+    struct bytes reason;            /* required for SUIT_RETURN and SUIT_DROP */
+};
+/* Checks that the user may perform this review action on the suit in its current state. The
+ * documents' content is not checked. GZ_DENIED: the user lacks the role, drafted the suit or is its
+ * officer. GZ_CONFLICT: the suit is in the wrong state. */
+enum gz_err suit_check_review_allowed(struct db *db, const struct account *by,
+                                      enum suit_draft_action act, const struct suit *s,
+                                      struct buf *why);
+/* Performs the review. Errors, explained in *why:
+ * - GZ_DENIED: the user lacks the role, drafted the suit or is its officer.
+ * - GZ_MISSING: there is no such suit.
+ * - GZ_CONFLICT: the suit or its loan's records (suit_changes_since_draft.h) have changed, the suit
+ * is in the wrong state, or a screening result stops it. */
+enum gz_err suit_apply_review(const struct litigation_context *l, const struct account *by,
+                              const struct suit_review_request *r, struct time now,
+                              struct buf *why);
+/* Checks that the draft is not outdated. Call this outside the transaction, before approving or
+ * filing. GZ_CONFLICT: the loan's records have changed; *why says how, and what to do. If nothing
+ * is overdue any more, the suit is also dropped in the name of `by`, unless a court may have it.
+ * *newest_record_seq receives the loan's newest record number, for suit_check_no_new_records. */
+enum gz_err suit_check_draft_up_to_date(const struct litigation_context *l,
+                                        const struct account *by, const struct suit *s,
+                                        uint64_t *newest_record_seq, struct buf *why);
+/* Drops a suit in the name of the user `by`, inside the caller's transaction. GZ_CONFLICT: a court
+ * has the suit or may still get it, and the caller must roll back. */
+enum gz_err suit_drop_if_not_at_court(const struct litigation_context *l, const struct account *by,
+                                      const char *reference, const char *reason);

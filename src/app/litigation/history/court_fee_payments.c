@@ -1,0 +1,149 @@
+#include "app/litigation/history/court_fee_payments.h"
+
+#include <stdio.h>
+
+#include "app/litigation/history/suit_progress.h"
+#include "base/chinese_date.h"
+#include "litigation/case/case_status.h"
+
+struct court_fee_notice {
+    /* The court's last fee notice on or before the day of payment, or NULL. */
+    const struct loan_event *event;
+    bool                     is_first; /* the suit has no earlier fee notice */
+    bool                     is_confirmed;
+};
+
+/* Returns true if the event `e` is later than `other`. Events of the same day are ordered by their
+ * position in the history's list. */
+static bool is_event_later_than(const struct loan_event *e, const struct loan_event *other)
+{
+    return loan_event_days_since_1970(e) == loan_event_days_since_1970(other)
+               ? e > other
+               : loan_event_days_since_1970(e) > loan_event_days_since_1970(other);
+}
+
+static struct court_fee_notice find_fee_notice(const struct loan_history *h, const char *suit,
+                                               struct date on)
+{
+    struct court_fee_notice notice = {0};
+    POOL_EACH(e, h->events) {
+        if (e->kind != EVENT_FEE_DUE || !bytes_equal_c_string(e->suit, suit) ||
+            loan_event_days_since_1970(e) > days_since_1970_or_zero(on))
+            continue;
+        notice.is_first = notice.event == NULL;
+        if (notice.is_first || is_event_later_than(e, notice.event)) notice.event = e;
+    }
+    const struct loan_event *paid = suit_last_event_of_kinds(h, suit, ON(FEE_PAID));
+    notice.is_confirmed =
+        notice.event != NULL && paid != NULL && is_event_later_than(paid, notice.event);
+    return notice;
+}
+
+/* Returns true if the court has decided the case or accepted the appeal since the fee was paid.
+ * That shows that the court has received the fee, which not every court reports. */
+static bool court_proceeded_after_payment(const struct loan_history *h, const char *suit,
+                                          const struct loan_event *notice, struct date paid_on)
+{
+    const int32_t decided =
+        loan_event_days_since_1970(suit_last_event_of_kinds(h, suit, ON(DECIDED)));
+    const int32_t later = loan_event_days_since_1970(
+        suit_last_event_of_kinds(h, suit, ON(APPEAL_ACCEPTED) | ON(FINAL_SERVED) | ON(EFFECTIVE)));
+    const struct date reviewed = loan_history_suit_by_reference(h, suit)->course.appeal_decided_on;
+    return later >= days_since_1970_or_zero(paid_on) ||
+           days_since_1970_or_zero(reviewed) >= days_since_1970_or_zero(paid_on) ||
+           (decided >= days_since_1970_or_zero(paid_on) &&
+            decided > loan_event_days_since_1970(notice));
+}
+
+static void apply_fee_overpayment(const struct loan_history              *h,
+                                  const struct entered_court_fee_payment *p,
+                                  struct suit_in_history                 *suit)
+{
+    suit->fee_entered.extra += money_fen(p->overpayment);
+    suit->fee_entered.extra_on = p->on;
+    if (days_since_1970_or_zero(p->on) >
+        loan_event_days_since_1970(suit_last_event_of_kinds(h, suit->reference, ON(REFUNDED))))
+        suit->fee_entered.extra_open += money_fen(p->overpayment);
+}
+
+/* The court's status reports only the fee of the first instance. The court requests any other fee
+ * on paper, and such a fee counts as confirmed once an officer enters the court's receipt. */
+bool fee_payment_apply_to_suit(const struct loan_history              *h,
+                               const struct entered_court_fee_payment *p,
+                               struct suit_in_history                 *suit)
+{
+    const struct court_fee_notice notice = find_fee_notice(h, suit->reference, p->on);
+    const int64_t asked = money_fen(suit->fee.sum), credited = money_fen(suit->fee_credited.sum);
+    const int64_t then = p->fee_charged.is_known ? money_fen(p->fee_charged.sum) : asked;
+    struct unconfirmed_fee_payment *sent = &suit->fee_sent;
+    if (money_fen(p->overpayment) != 0) {
+        apply_fee_overpayment(h, p, suit);
+        return false;
+    }
+    if (then > suit->fee_entered.amount) suit->fee_entered.amount = then;
+    if (notice.event == NULL) return true;
+    if (notice.is_confirmed) return p->voucher_no[0] == 0;
+    const bool is_in_status = asked > credited && (notice.is_first || sent->covered < asked) &&
+                              suit_last_event_of_kinds(h, suit->reference, ON(FEE_PAID)) == NULL;
+    const int64_t covered = then < asked ? then : asked;
+    const bool    is_whole = !is_in_status || covered == asked;
+    if (is_in_status && covered > sent->covered) sent->covered = covered;
+    const bool               is_receipt = !is_in_status && p->voucher_no[0] == 0;
+    /* A suit that has ended has no deadline for the court fee, so the payment needs no
+     * confirmation. If the court reopens the suit, the payment again awaits the court's
+     * confirmation. */
+    const struct loan_event *end = suit_event_ending_without_judgment(h, suit->reference);
+    const bool               has_ended =
+        end != NULL && loan_event_days_since_1970(end) >= loan_event_days_since_1970(notice.event);
+    if (is_receipt || has_ended ||
+        (is_whole && court_proceeded_after_payment(h, suit->reference, notice.event, p->on))) {
+        *sent = (struct unconfirmed_fee_payment){.covered = sent->covered, .voucher = ""};
+        return is_whole;
+    }
+    if (!sent->is_whole && (is_whole || covered > credited))
+        *sent = (struct unconfirmed_fee_payment){sent->covered, p->on, p->voucher_no,
+                                                 is_in_status ? covered - credited : 0, is_whole};
+    return false;
+}
+
+void fee_notice_apply_to_suit(struct suit_in_history *suit)
+{
+    suit->fee_sent.is_whole = false;
+}
+
+/* Staff enter a refund of court fees without its amount. A refund therefore counts as returning
+ * every overpayment made up to its date. */
+struct paid_court_fee paid_court_fee_of_suit(const struct loan_history    *h,
+                                             const struct suit_in_history *suit)
+{
+    const struct loan_event *first = NULL;
+    POOL_EACH(e, h->events)
+        if (e->kind == EVENT_FEE_PAID && bytes_equal_c_string(e->suit, suit->reference) &&
+            (first == NULL || is_event_later_than(first, e)))
+            first = e;
+    const struct staff_entered_fee_payments *entered = &suit->fee_entered;
+    const int64_t asked = money_fen(suit->fee.sum), credited = money_fen(suit->fee_credited.sum);
+    const int64_t confirmed = first != NULL || credited > asked ? asked : credited;
+    const int64_t once = entered->amount > confirmed ? entered->amount : confirmed;
+    const int64_t total = credited > once + entered->extra ? credited : once + entered->extra;
+    const int64_t due = suit->fee.is_known && once > asked ? asked : once;
+    const struct date on = first != NULL ? first->on : suit->fee_sent.on;
+    const bool has_refund = suit_last_event_of_kinds(h, suit->reference, ON(REFUNDED)) != NULL;
+    return (struct paid_court_fee){.is_paid = on.year != 0 || total > 0,
+                                   .first_paid_on = on,
+                                   .toward_fee = due,
+                                   .overpaid = total - due,
+                                   .unrefunded = has_refund ? entered->extra_open : total - due};
+}
+
+struct unconfirmed_fee_description unconfirmed_fee_describe(
+    const struct unconfirmed_fee_payment *payment)
+{
+    struct unconfirmed_fee_description description = {""};
+    if (payment->on.year != 0)
+        (void)snprintf(description.text, sizeof description.text,
+                       "%s" DETAIL_FEE_SENT_WORDS "：%s付款%s%.512s",
+                       payment->is_whole ? "" : "部分", date_in_chinese(payment->on).text,
+                       payment->voucher[0] == 0 ? "" : "，" FEE_VOUCHER_FRONT, payment->voucher);
+    return description;
+}

@@ -1,0 +1,76 @@
+/* Interprets payments of court fees. A payment that staff have entered stops the reminders to pay,
+ * but only the court's confirmation ends the deadline. This module does no I/O. */
+#pragma once
+#include "base/date.h"
+#include "litigation/judged/instalment_plan_status.h"
+#include "litigation/docket_to_loan_events.h"
+
+struct loan_history;
+struct suit_in_history;
+
+/* The bank's payment of a court fee that the court has not confirmed. */
+struct unconfirmed_fee_payment {
+    /* How many fen the bank has paid towards the fee that the court has charged. */
+    int64_t     covered;
+    struct date on; /* the day of payment; absent if no payment is pending */
+    const char *voucher;
+    /* The amount paid, in fen. It is 0 for a fee that the court does not report electronically,
+     * such as the fee for an appeal. */
+    int64_t     amount;
+    bool        is_whole; /* True if the payment covers the whole court fee. */
+};
+
+/* The payments of court fees that staff have entered, in fen, whether or not the court has
+ * confirmed them. */
+struct staff_entered_fee_payments {
+    /* The court fee that the bank has paid, in fen. If the court changed the fee, this is the
+     * highest fee paid. */
+    int64_t           amount;
+    /* The amount overpaid by mistake: in total (`extra`), and since the last refund
+     * (`extra_open`). */
+    int64_t           extra, extra_open;
+    struct date       extra_on; /* the day of the last overpayment */
+    /* For each entered payment, its day and the amount by which it raised the total paid. */
+    struct dated_sums payments;
+};
+
+/* When the accounting department enters a fee payment, the entry's reason consists of this prefix
+ * ("voucher number:") and the voucher number. */
+#define FEE_VOUCHER_FRONT "凭证号："
+
+struct entered_court_fee_payment {
+    struct date            on;
+    /* The accounting voucher's number; "" if an officer entered the payment. */
+    const char            *voucher_no;
+    /* The fee that the court was charging when staff entered the payment. */
+    struct optional_amount fee_charged;
+    struct money overpayment; /* if not 0, the entry only reports an overpayment of this amount */
+};
+/* Applies a court fee payment that staff have entered to the suit. Returns true if the payment ends
+ * the deadline for the fee, and must therefore be added as an event. Otherwise the payment may be
+ * stored in suit->fee_sent as unconfirmed. Apply payments in date order, after all other events:
+ * only later manual entries about fees may be missing from the history. */
+bool fee_payment_apply_to_suit(const struct loan_history              *h,
+                               const struct entered_court_fee_payment *p,
+                               struct suit_in_history                 *suit);
+/* Applies a fee notice that staff have entered. The notice demands a new fee, so an earlier
+ * unconfirmed payment no longer counts as paying the fee in full. */
+void fee_notice_apply_to_suit(struct suit_in_history *suit);
+
+/* How much of the first instance's court fee the bank has paid, according to the court or to the
+ * entries of the bank's staff. */
+struct paid_court_fee {
+    bool        is_paid;       /* something was paid, though the day and amount may be unknown */
+    struct date first_paid_on; /* the day of the first payment; absent if unknown */
+    int64_t     toward_fee, overpaid; /* the fen paid towards the fee, and the fen paid beyond it */
+    int64_t     unrefunded;           /* the part of the overpayment that is not refunded yet */
+};
+struct paid_court_fee paid_court_fee_of_suit(const struct loan_history    *h,
+                                             const struct suit_in_history *suit);
+
+/* A description of a court fee payment that awaits the court's confirmation, with its date and
+ * voucher number. unconfirmed_fee_describe returns "" if no payment is pending. */
+struct unconfirmed_fee_description {
+    char text[640];
+} unconfirmed_fee_describe(const struct unconfirmed_fee_payment *payment);
+#define FEE_SENT_ADVICE "请向法院核实是否到账，不要重复付款"

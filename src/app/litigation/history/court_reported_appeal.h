@@ -1,0 +1,30 @@
+/* Applies what a court's docket says about an appeal to the events that the bank's staff have
+ * entered. The docket takes precedence. An entered effective date of the judgment does not count
+ * while an appeal is pending or the case is remanded, and is flagged for a person to verify
+ * (CHECK_DATE_CONFLICT). A date in the year 0 is absent. */
+#pragma once
+#include "app/litigation/history/loan_history.h"
+#include "app/litigation/suit/suit_as_filed.h"
+
+struct reported_appeal {
+    const char *suit;
+    /* When an appeal against the newest decision was lodged, withdrawn and decided. */
+    struct date lodged_on, withdrawn_on, decided_on;
+    struct date remanded_on;
+    /* The day on which an appeal was withdrawn, if no other party's appeal then remained for the
+     * bank to answer. */
+    struct date no_appeal_to_answer_on;
+};
+struct reported_appeals {
+    struct reported_appeal *all; /* the array is allocated in the loan history's memory pool */
+    size_t                  n;
+};
+
+/* Reads the dates of a suit's appeal from the court's docket. The result borrows `suit`, the suit's
+ * reference. */
+struct reported_appeal reported_appeal_from_docket(const char                 *suit,
+                                                   const struct suit_as_filed *on_file);
+/* Removes from the history the manually entered events that the reported appeals contradict or
+ * supersede. Call this before date_conflicts_resolve. */
+enum gz_err            reported_appeals_drop_overruled_events(struct reported_appeals appeals,
+                                                              struct loan_history    *h);

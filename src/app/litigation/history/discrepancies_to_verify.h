@@ -1,0 +1,66 @@
+/* Lists the discrepancies in a loan's history that a person must verify: two sources disagree, or
+ * only a manual entry says that a debt is settled. They are derived whenever the history is built;
+ * only the reviewer's answers are stored (enter_deadline_event.h). */
+#pragma once
+#include "base/buf.h"
+#include "litigation/docket_to_loan_events.h"
+
+struct loan_history;
+
+enum discrepancy_kind {
+    CHECK_DATE_CONFLICT, /* a manually entered date differs from the court's */
+    /* Staff entered that a defendant lives abroad, but the court reports a domicile in mainland
+     * China. */
+    CHECK_DOMICILE,
+    CHECK_MONEY_AWAITED, /* enforcement is complete (执行完毕), but not all the money has arrived */
+    CHECK_ENFORCEMENT_ENDED, /* only a manual entry says that enforcement is complete */
+    CHECK_SETTLED,           /* only a manual entry says that the debt is settled */
+    /* The operative part that staff entered differs from the one that the court sent. */
+    CHECK_OPERATIVE_PART,
+};
+/* One discrepancy or manual entry that a person must verify. An absent text is "". */
+struct discrepancy_to_verify {
+    enum discrepancy_kind  kind;
+    const char            *suit, *record; /* record: the manual entry's evidence number */
+    const char            *says;          /* display text with the dates or amounts in question */
+    struct date            since;
+    struct optional_amount amount; /* for CHECK_MONEY_AWAITED: the amount that has not arrived */
+    /* For conflicting dates (CHECK_DATE_CONFLICT): the dates that the court has reported, separated
+     * by spaces. NULL for other kinds of item. The field is not stored in the history's cache. */
+    const char            *court_dates;
+};
+/* A reviewer's decision that a manually entered date overrides the dates that the court
+ * reported. */
+struct manual_date_override {
+    const char *entry_record, *overruled_court_dates;
+};
+struct discrepancies_to_verify {
+    struct discrepancy_to_verify *all;
+    size_t                        n;
+    /* date_overrides lists the manual entries that a reviewer has preferred to the court's docket,
+     * and verified_records those that a reviewer has verified. Neither list is stored in the
+     * history's cache. */
+    struct {
+        struct manual_date_override *all;
+        size_t                       n;
+    } date_overrides;
+    struct identifier_list verified_records;
+};
+
+static inline bool discrepancy_needs_reviewer(const struct discrepancy_to_verify *c)
+{
+    return c->kind == CHECK_ENFORCEMENT_ENDED || c->kind == CHECK_SETTLED ||
+           c->kind == CHECK_OPERATIVE_PART;
+}
+
+/* Adds a discrepancy to the loan's history, with a copy of the display text `text`. The item's
+ * other strings must live as long as the history. An item that needs a reviewer is skipped if its
+ * record is already verified. A failed allocation is reported later by
+ * loan_history_check_allocations. */
+void discrepancy_add_to_history(struct loan_history *h, struct discrepancy_to_verify item,
+                                struct bytes text);
+/* Finds an item to verify, or returns NULL. `suit_or_record` is the suit's reference for
+ * CHECK_MONEY_AWAITED, and otherwise the manual entry's evidence number. */
+const struct discrepancy_to_verify *discrepancy_find_in_history(const struct loan_history *h,
+                                                                enum discrepancy_kind      kind,
+                                                                const char *suit_or_record);

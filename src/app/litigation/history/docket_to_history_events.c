@@ -1,0 +1,280 @@
+#include "app/litigation/history/docket_to_history_events.h"
+
+#include <string.h>
+
+#include "app/litigation/history/court_sent_operative_part.h"
+#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/suit/court_name.h"
+#include "app/litigation/suit/suit_content_encryption.h"
+#include "base/wiped_buf.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "litigation/case/settlement_request_replies.h"
+#include "litigation/lenient_text_compare.h"
+
+/* The most defendants, loan notes or assets that one event of a suit can list. */
+enum { NAMES_MAX = 100 };
+
+/* --- mapping a suit's parties, loan notes and assets to their keys ---------------------------- */
+
+static bool is_party_listed_as_defendant(const struct loan_history              *history,
+                                         const struct participant_list_as_filed *participant_list,
+                                         const char                             *party_key)
+{
+    POOL_EACH(other, *participant_list)
+        if (other->role == ON_FILE_DEFENDANT &&
+            loan_history_find_party_key(history, bytes_str(other->id_number)) == party_key)
+            return true;
+    return false;
+}
+
+/* Sets the key that identifies this defendant in the loan's history. The defendant is looked up by
+ * identity number. Since that number may have been corrected after filing, the name is tried next,
+ * unless the party with that name is another defendant in the list. A defendant who is in none of
+ * the loan's records, such as an heir, is added as a new party. */
+static void set_defendant_key(struct loan_history                    *history,
+                              const struct participant_list_as_filed *participant_list,
+                              struct party_as_filed                  *defendant)
+{
+    const struct bytes number = bytes_str(defendant->id_number);
+    const struct bytes name = bytes_str(defendant->name);
+    const char        *key = party_key_by_number_or_name(history, number, name);
+    if (key != NULL && key != loan_history_find_party_key(history, number) &&
+        is_party_listed_as_defendant(history, participant_list, key))
+        key = NULL;
+    if (key == NULL) {
+        const struct history_lookup_key own =
+            history_lookup_key_from_name(number.n > 0 ? number : name);
+        if (own.text[0] == 0) return;
+        key = pool_copy_string(&history->pool, bytes_str(own.text));
+        const struct party_in_history party = {.key = key,
+                                               .name = pool_copy_string(&history->pool, name)};
+        POOL_APPEND(&history->pool, history->parties, &party);
+    }
+    defendant->key = key;
+}
+
+/* Returns the keys of the loan notes that the suit claims. If the suit names none, the list's array
+ * is NULL, which means all notes. */
+static struct identifier_list claimed_loan_notes(struct suit_as_filed *on_file)
+{
+    if (on_file->loan_note_numbers.n == 0) return (struct identifier_list){0};
+    struct identifier_list keys = {pool_alloc(&on_file->pool, sizeof *keys.all), 0};
+    for (size_t i = 0; i < on_file->loan_note_numbers.n && i < NAMES_MAX; i++) {
+        if (on_file->loan_note_numbers.all[i].n == 0) continue;
+        const struct bytes key = bytes_str(pool_copy_string(
+            &on_file->pool,
+            bytes_str(history_lookup_key_from_name(on_file->loan_note_numbers.all[i]).text)));
+        POOL_APPEND(&on_file->pool, keys, &key);
+    }
+    return keys;
+}
+
+static bool is_asset_claimed(const struct suit_as_filed      *on_file,
+                             const struct frozen_asset_label *asset)
+{
+    POOL_EACH(name, on_file->collateral)
+        if (texts_compare_leniently(*name, bytes_str(asset->name)) == TEXTS_SAME) return true;
+    return false;
+}
+
+/* Returns the keys of the collateral that the suit claims. An empty list means that it claims none;
+ * the list's array is never NULL, which would mean all. */
+static struct identifier_list claimed_assets(const struct loan_history *history,
+                                             struct suit_as_filed      *on_file)
+{
+    struct identifier_list keys = {pool_alloc(&on_file->pool, sizeof *keys.all), 0};
+    POOL_EACH(asset, history->things) {
+        const struct bytes key = bytes_str(asset->key);
+        if (keys.n < NAMES_MAX && is_asset_claimed(on_file, asset))
+            POOL_APPEND(&on_file->pool, keys, &key);
+    }
+    return keys;
+}
+
+/* --- adding one filed suit to the loan's history ---------------------------------------------- */
+
+static struct participant_list_snapshot participant_list_to_keys(
+    const struct participant_list_as_filed *list, struct memory_pool *pool)
+{
+    struct participant_list_snapshot participant_list = {.valid_from_ms = list->at_ms,
+                                                         .valid_from_day = list->on};
+    POOL_EACH(p, *list) {
+        const char        *name = p->role == ON_FILE_BANK ? EVENT_BANK : p->key;
+        const struct bytes key = name[0] == 0 ? (struct bytes){0} : bytes_str(name);
+        POOL_APPEND(pool, participant_list.party_ids, &key);
+    }
+    return participant_list;
+}
+
+static struct optional_amount decode_optional_amount(const json_t *object, const char *field)
+{
+    struct optional_amount s = {0};
+    s.is_known = money_decode(json_member_bytes(object, field), &s.sum) == GZ_OK;
+    return s;
+}
+
+enum gz_err docket_events_add_for_suit(const struct suit_as_filed *on_file,
+                                       enum deadline_viewpoint     viewpoint,
+                                       struct loan_history        *history)
+{
+    DEFER(pool_fini) struct memory_pool scratch = {0};
+    const struct court_status          *status = &on_file->status;
+    /* After a remand, the court's status may still call the case concluded. So if the docket shows
+     * the case as accepted (pending), that state is used instead. */
+    const char                         *state = status->progress.state == COURT_ACCEPTED
+                                                    ? court_filing_state_name(COURT_ACCEPTED)
+                                                    : status->state_name;
+    struct court_recorded_suit          c = {
+                 .reference = on_file->reference,
+                 .received_on = on_file->received_on,
+                 .state = docket_code_from_name(state),
+                 .docket = status->progress.docket,
+                 .fee = decode_optional_amount(status->fee.stored, "amount"),
+                 .fee_paid = decode_optional_amount(status->fee.stored, "paid"),
+                 .fee_due_by = status->fee.due_by,
+                 .supplement_due_by = status->supplement.due_by,
+                 .loan_notes = on_file->loan_note_numbers,
+                 .collateral = on_file->collateral,
+    };
+    POOL_EACH(one, on_file->participant_lists) {
+        const struct participant_list_snapshot participant_list =
+            participant_list_to_keys(one, &scratch);
+        POOL_APPEND(&scratch, c.participant_lists, &participant_list);
+    }
+    c.is_mediation_void = settlement_is_void(&status->progress);
+    struct suit_in_history *suit = loan_history_get_or_add_suit(history, c.reference);
+    if (suit == NULL || scratch.has_failed) return GZ_MEMORY;
+    suit->course = docket_to_loan_events(&c, viewpoint, &history->pool, &history->events);
+    suit->state = pool_copy_string(&history->pool, bytes_str(state));
+    suit->case_number = pool_copy_string(&history->pool, bytes_str(status->case_number));
+    suit->fee = c.fee;
+    suit->fee_credited = c.fee_paid;
+    suit->payment_code = pool_copy_string(&history->pool, bytes_str(status->fee.payment_code));
+    suit->costs = money_fen(on_file->costs);
+    POOL_EACH(asset, suit->course.frozen_assets)
+        POOL_APPEND(&history->pool, history->things, asset);
+    return loan_history_check_allocations(history);
+}
+
+static enum gz_err add_filed_suit_to_history(struct suit_as_filed *on_file, const char *court_name,
+                                             struct loan_history *history)
+{
+    POOL_EACH(participant_list, on_file->participant_lists)
+        for (size_t i = 0; i < participant_list->n && i < NAMES_MAX; i++)
+            if (participant_list->all[i].role == ON_FILE_DEFENDANT)
+                set_defendant_key(history, participant_list, &participant_list->all[i]);
+    on_file->loan_note_numbers = claimed_loan_notes(on_file);
+    on_file->collateral = claimed_assets(history, on_file);
+    TRY(pool_check_allocations(&on_file->pool));
+    struct suit_in_history *suit = loan_history_get_or_add_suit(history, on_file->reference);
+    if (suit == NULL) return GZ_MEMORY;
+    suit->court = pool_copy_string(&history->pool, bytes_str(court_name));
+    TRY(court_operative_part_add_to_suit(on_file, history, suit));
+    return docket_events_add_for_suit(on_file, VIEWPOINT_OF_BANK, history);
+}
+
+/* --- adding all of a loan's filed suits to its history ---------------------------------------- */
+
+struct filed_suit_collector {
+    const struct litigation_context *litigation;
+    struct loaded_suit              *already_loaded;
+    struct memory_pool               pool;
+    struct suit_as_filed *all; /* the loan's suits that a court has received, newest first */
+    size_t                n;
+};
+
+static void filed_suit_collector_fini(struct filed_suit_collector *g)
+{
+    POOL_EACH(on_file, *g) suit_as_filed_fini(on_file);
+    pool_fini(&g->pool);
+}
+
+static enum gz_err collect_filed_suit(void *ctx, const struct suit *s)
+{
+    struct filed_suit_collector *g = ctx;
+    DEFER(loaded_suit_fini)
+    struct loaded_suit other = loaded_suit_init(g->litigation->bank, g->litigation->db, s);
+    POOL_APPEND(&g->pool, *g, &(struct suit_as_filed){0});
+    TRY(pool_check_allocations(&g->pool));
+    struct loaded_suit *loaded =
+        loaded_suit_is_same_version(g->already_loaded, s) ? g->already_loaded : &other;
+    const enum gz_err e = suit_as_filed_read(loaded, &g->all[g->n - 1]);
+    if (e == GZ_OK) return suit_as_filed_read_judgment_orders(loaded, &g->all[g->n - 1]);
+    g->n--;
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err docket_events_add_to_history(const struct litigation_context *l, int64_t matter_id,
+                                         struct loaded_suit      *already_loaded,
+                                         struct loan_history     *history,
+                                         struct reported_appeals *appeals)
+{
+    DEFER(court_sync_state_fini) struct court_sync_state feed = {0};
+    DEFER(filed_suit_collector_fini)
+    struct filed_suit_collector g = {.litigation = l, .already_loaded = already_loaded};
+    TRY(suit_list_of_loan(l->db, matter_id, collect_filed_suit, &g));
+    if (g.n > 0) TRY(court_sync_state_get(l->db, &feed));
+    for (size_t i = g.n; i-- > 0;) {
+        char name[COURT_NAME_MAX + 1];
+        court_name_from_code(&feed, bytes_str(g.all[i].court), name);
+        TRY(add_filed_suit_to_history(&g.all[i], name, history));
+        const struct reported_appeal appeal = reported_appeal_from_docket(
+            loan_history_suit_by_reference(history, g.all[i].reference)->reference, &g.all[i]);
+        POOL_APPEND(&history->pool, *appeals, &appeal);
+    }
+    return loan_history_check_allocations(history);
+}
+
+enum gz_err set_costs_of_counter_filed_suits(const struct litigation_context *l,
+                                             struct loan_history             *history)
+{
+    POOL_EACH(suit, history->suits) {
+        if (!suit->is_at_counter || suit->is_entered || suit->state[0] != 0) continue;
+        DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
+        DEFER(suit_fini) struct suit           s = {0};
+        DEFER(wiped_buf_fini) struct buf       text = {0};
+        const enum gz_err                      e = suit_get(l->db, bytes_str(suit->reference), &s);
+        if (e == GZ_MISSING) continue;
+        TRY(e);
+        TRY(suit_content_decrypt_suit_json(l->bank, l->db, &s, &text));
+        DEFER(json_unref) json_t *suit_json = json_parse(buf_bytes(&text));
+        suit->costs =
+            money_fen(decode_optional_amount(json_object_get(suit_json, "result"), "costs").sum);
+    }
+    return GZ_OK;
+}
+
+/* Returns true if a party whom the court failed to serve was served later. Staff may have entered a
+ * service, for example by public notice, that the docket lacks. */
+static bool was_unserved_party_served_later(const struct loan_history   *history,
+                                            const char                  *reference,
+                                            const struct unserved_party *party)
+{
+    POOL_EACH(e, history->events)
+        if (loan_event_kind_is_in(e, ON(SERVED) | ON(DECISION_SERVED) | ON(SETTLEMENT_SERVED)) &&
+            bytes_equal_c_string(e->suit, reference) &&
+            bytes_equal_c_string(e->party, party->party_id) &&
+            loan_event_days_since_1970(e) > days_since_1970_or_zero(party->since))
+            return true;
+    return false;
+}
+
+void docket_mark_unknown_outcomes(struct loan_history *history)
+{
+    POOL_EACH(suit, history->suits) {
+        const char *reference = suit->reference;
+        size_t      kept = 0;
+        POOL_EACH(party, suit->course.unserved)
+            if (suit_event_ending_without_judgment(history, reference) == NULL &&
+                !was_unserved_party_served_later(history, reference, party))
+                suit->course.unserved.all[kept++] = *party;
+        suit->course.unserved.n = kept;
+        if (kept == 0) suit->course.unserved_on = (struct date){0};
+        suit->is_end_unknown =
+            suit->settlement_signature_record == NULL &&
+            strcmp(suit->state, court_filing_state_name(COURT_CONCLUDED)) == 0 &&
+            suit_last_event_of_kinds(history, reference,
+                                     ON(DECIDED) | ON(EFFECTIVE) | ON_SUIT_ENDS) == NULL;
+    }
+}

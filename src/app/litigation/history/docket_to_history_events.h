@@ -1,0 +1,29 @@
+/* Adds to a loan's history the events and details of each suit that a court has received. A suit
+ * that is only drafted, or still in transit to the court, adds nothing. */
+#pragma once
+#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/court_reported_appeal.h"
+#include "app/litigation/suit/suit_as_filed.h"
+
+/* Adds the events of all the loan's filed suits to its history, which must already have its parties
+ * and assets. Defendants who are in none of the loan's records are added to the parties, and assets
+ * that a court has frozen are added to the assets. `already_loaded` is a loaded suit to reuse, or
+ * NULL. *appeals receives the appeal dates of each suit. */
+enum gz_err docket_events_add_to_history(const struct litigation_context *l, int64_t matter_id,
+                                         struct loaded_suit      *already_loaded,
+                                         struct loan_history     *history,
+                                         struct reported_appeals *appeals);
+/* Adds the events of one filed suit to the loan's history. Each of the suit's defendants must
+ * already have its key in that history. The suit's `notes` and `collateral` must be lists of the
+ * history's keys for loan notes and assets; a list whose array is NULL means all. */
+enum gz_err docket_events_add_for_suit(const struct suit_as_filed *on_file,
+                                       enum deadline_viewpoint     viewpoint,
+                                       struct loan_history        *history);
+/* Sets is_end_unknown for each concluded suit whose outcome is unknown, and removes the parties who
+ * were served after all from each suit's list of unserved parties. Call this after the manually
+ * entered events are in the history. */
+void        docket_mark_unknown_outcomes(struct loan_history *history);
+/* Sets the costs of each suit that was drafted in this system and filed on paper, as its complaint
+ * claims them. The history must already have the events that staff have entered. */
+enum gz_err set_costs_of_counter_filed_suits(const struct litigation_context *l,
+                                             struct loan_history             *history);

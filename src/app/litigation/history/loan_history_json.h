@@ -1,0 +1,16 @@
+/* Converts a loan's history to and from JSON, for the cache behind the list pages
+ * (store/litigation/loan_history_cache.h). The JSON fields are named like the C fields, `suits` is
+ * an object keyed by reference, and events have the input format of `guzheng calc deadlines`. */
+#pragma once
+#include "app/litigation/history/loan_history.h"
+
+/* Encodes a loan's history, or one of its events, as JSON. Returns a new reference, or NULL if out
+ * of memory. */
+json_t *loan_history_encode(const struct loan_history *h);
+json_t *loan_event_encode(const struct loan_event *e);
+
+/* Decodes a loan's history from JSON. Missing or unreadable fields count as absent, so that an
+ * older release's cache can be read. The caller frees *out. GZ_CORRUPT: `json` is no object. */
+enum gz_err       loan_history_decode(const json_t *json, struct loan_history **out);
+/* Decodes one event of a loan's history from JSON. The event's strings are copied into the pool. */
+struct loan_event loan_event_decode(const json_t *json, struct memory_pool *pool);

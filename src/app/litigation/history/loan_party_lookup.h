@@ -1,0 +1,57 @@
+/* Looks up the parties in a loan's history. An identity number or a display label
+ * (namesake_party_labels.h) identifies a party; a name does so only if exactly one party has it.
+ * Each lookup returns the party's key, or NULL. */
+#pragma once
+#include "app/loan/loan_claim_calculation.h"
+#include "litigation/loan_event.h"
+
+struct loan_history;
+struct party_in_history {
+    const char                  *key, *name; /* events refer to the party by `key` */
+    const char                  *label;      /* the display name (namesake_party_labels.h) */
+    bool                         is_guarantor;
+    enum loan_event_choice_value mode; /* joint or general guarantee */
+    /* The guarantee's maximum amount in fen, or 0 if it has none. The field is not stored in the
+     * history's cache. */
+    int64_t                      max_guarantee_fen;
+    /* The day of the last demand for payment to this party, if its delivery is unproved. */
+    struct date                  unproved_on;
+    /* The day of the party's death or deregistration. It is set only once a suit about the loan is
+     * decided. */
+    struct date                  gone_on;
+    /* The party's aliases: other and former names and identity numbers. */
+    struct identifier_list       known_as;
+};
+/* A record that names a party ambiguously, because several parties have that name. Such a record
+ * restarts no limitation period or other time limit. */
+struct ambiguous_party_record {
+    /* The record's evidence number, the display name of the record's kind, and the party's name
+     * that is ambiguous. */
+    const char *record_id, *kind_label, *name;
+    struct date on;
+    /* The record is a money transfer that staff have entered, which cannot be corrected and must be
+     * entered again. */
+    bool        is_transfer;
+};
+
+/* Returns the key of the one party who has, or had, this identity number, display label or name.
+ * Returns NULL if none or several do. */
+const char *loan_history_find_party_key(const struct loan_history *h, struct bytes name_or_id);
+/* Returns the key of the party whose identity number or key is `number`, or else of the party with
+ * this name, or NULL. */
+const char *party_key_by_number_or_name(const struct loan_history *h, struct bytes number,
+                                        struct bytes name);
+/* Returns the party key of the borrower whom the loan contract names. */
+const char *loan_history_borrower_key(const struct loan_history *h);
+/* Returns the key of the party that a notice, repayment or status record names. Returns "" if the
+ * record names nobody. */
+const char *loan_history_record_party_key(const struct loan_history *h, const struct loan_facts *f,
+                                          const struct voucher_record *r);
+
+/* Sets each party's display label, which tells apart parties with the same name. Call this once all
+ * parties are known. */
+void loan_history_label_parties(struct loan_history *h);
+/* Lists in h->ambiguous_party_records the records that name a party ambiguously, and sets
+ * h->unclear_on to the earliest one's day. Call this once the suits have their manual entries. */
+void loan_history_find_ambiguous_parties(struct loan_history *h, const struct loan_facts *f,
+                                         const struct loan_calc_result *a);

@@ -1,0 +1,462 @@
+#include "app/litigation/history/manual_event_forms.h"
+
+#include <assert.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/form/input_form.h"
+#include "app/litigation/history/loan_history_json.h"
+#include "base/refusal.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+
+#define BETWEEN "、"
+enum { DAYS_MAX = 1200 };
+
+// clang-format off
+const struct manual_entry_form entered_forms[] = {
+    {"promised", "债务人承诺还款", "on=承诺日 party? note? until?=承诺还清日",
+     "和解、请求延期或签字同意催收的，诉讼时效自该日重新起算。", true},
+    {"applied", "申请支付令、调解或者报案", "on=申请日 party? note?",
+     "申请诉前保全也在此登记。诉讼时效自该日重新起算。", true},
+    {"obstacle", "存在行使权利的障碍", "on=开始日 until?=消除日",
+     "是否构成障碍由法院认定，因此仅影响较晚的届满日。障碍消除后请更正本条。", false},
+    {"bankruptcy", "法院受理破产", "on=受理日 party? until?=申报截止日", NULL, false},
+    {"claimed", "已申报债权", "on=申报日 party? note?", NULL, true},
+    {"preserved", "查封、冻结或者续行", "on=查封冻结日 suit? thing kind until?=到期日",
+     "续行的，财产按原登记填写。", true},
+    {"released", "解除查封、冻结", "on=解除日 thing", NULL, false},
+    {"filed", "已在窗口起诉", "on=法院收件日 suit? parties notes? things? court?",
+     "以法院收件凭证所载日期为准。", true},
+    {"supplement_due", "法院要求补正", "on=收到日 suit until=补正期限", NULL, false},
+    {"supplemented", "已提交补正材料", "on=提交日 suit", NULL, false},
+    {"accepted", "法院立案", "on=立案日 suit case_no? way?", NULL, false},
+    {"returned", "法院退回材料", "on=收到日 suit", NULL, false},
+    {"refused", "裁定不予受理", "on=收到裁定日 suit", NULL, false},
+    {"fee_due", "收到缴费通知", "on=收到日 suit until?=缴费期限", NULL, false},
+    {"fee_paid", "已缴纳诉讼费", "on=缴费日 suit extra?", NULL, false},
+    {"served", "起诉状送达被告", "on=送达日 suit party", "公告送达的，填写公告后第 30 日。", false},
+    {"abroad", "被告在内地没有住所", "on=得知日 suit party",
+     "住在港澳台或国外的被告，答辩期和上诉期均为 30 日。法院已登记其住所的，以法院为准。", false},
+    {"joined", "追加被告", "on=追加日 suit party", NULL, false},
+    {"dropped", "撤回对一名被告的起诉", "on=准许日 suit party", NULL, false},
+    {"answered", "提出答辩", "on=答辩日 suit party*", NULL, false},
+    {"jurisdiction_objection", "提出管辖权异议", "on=提出日 suit party", NULL, false},
+    {"jurisdiction_ruled", "收到管辖裁定", "on=收到日 suit party*=受送达人", NULL, false},
+    {"proof_due", "法院指定举证期限", "on=收到日 suit until=举证期限", NULL, false},
+    {"hearing", "收到开庭传票", "on=收到日 suit until=开庭日 time?", NULL, false},
+    {"withdrawn", "裁定准许撤诉", "on=收到裁定日 suit", "撤回上诉不属于撤诉：请登记生效。", false},
+    {"deemed_withdrawn", "裁定按撤诉处理", "on=收到裁定日 suit", NULL, false},
+    {"dismissed", "裁定驳回起诉", "on=收到裁定日 suit", NULL, false},
+    {"decided", "法院作出判决", "on=判决日 suit days?", NULL, false},
+    {"decision_served", "收到判决书", "on=收到日 suit party*=受送达人",
+     "上诉期自收到次日起算，以签收日期为准。", false},
+    {"settlement_served", "收到调解书", "on=签收日 suit party*=签收人",
+     "调解书不能上诉，自最后一方签收起生效。请逐人登记签收日，或另行登记“判决或调解书生效”。", false},
+    {"appealed", "提起上诉", "on=上诉日 suit party*=上诉人", NULL, false},
+    {"appeal_served", "收到上诉状", "on=收到日 suit party*=受送达人", NULL, false},
+    {"appeal_accepted", "二审立案", "on=立案日 suit", NULL, false},
+    {"final_served", "收到二审判决书", "on=收到日 suit party*=受送达人", NULL, false},
+    {"effective", "判决或调解书生效", "on=生效日 suit until?=付款期限",
+     "调解书自最后一方签收起生效。申请执行的两年期间自付款期限起算。", false},
+    {"refunded", "收到退费", "on=到账日 suit", NULL, false},
+    {"retrial_asked", "已申请再审", "on=申请日 suit", NULL, false},
+    {"enforcement", "已申请执行", "on=法院收件日 suit", NULL, true},
+    {"enforcement_numbered", "执行立案", "on=立案日 suit case_no=执行案号",
+     "请按执行案件受理通知书填写。恢复执行另有案号的，请再次登记。", false},
+    {"measure", "执行措施", "on=采取日 suit measure party?=被执行人 thing? until?=届满日或拍卖日",
+     "查封、冻结请登记“查封、冻结或者续行”，以便提醒续行。到账的款项请另行登记执行款。", false},
+    {"measure_lifted", "解除执行措施", "on=解除日 suit measure party?=被执行人 thing?",
+     "撤回拍卖、和解不再履行、中止后恢复执行的，也在此登记。", false},
+    {"enforcement_ended", "执行结束", "on=结束日 suit how", NULL, true},
+};
+static const struct manual_entry_form row_forms[] = {
+    {"waived", "放弃办理", "on code note? party?* suit? thing?", NULL, false},
+    {"asked", "已询问法院", "on code suit? until=下次询问日", NULL, false},
+};
+/* The forms for selling or writing off a loan. Each form's title is also the `status` of the
+ * loan.status record that is created when a reviewer agrees. */
+static const struct manual_entry_form status_forms[] = {
+    {"sold", "债权转让", "on=发生日 buyer? until?=转让通知送达日", NULL, false},
+    {"written_off", "核销", "on=发生日", NULL, false},
+};
+static const struct manual_entry_form review_forms[] = {
+    [REVIEW_PREFERS_MANUAL_ENTRY] = {"preferred", "以本行登记为准", "on suit?", NULL, true},
+    [REVIEW_VERIFIED] = {"verified", "复核确认手工登记", "on suit?", NULL, false},
+    [REVIEW_CONFIRMS_SHORTFALL] = {"difference", "复核确认执行款差额", "on suit difference?", NULL, false},
+};
+
+#define MEASURE_WORDS(constant, code, words) words,
+#define MEASURE_CODE(constant, code, words)  code,
+const struct manual_entry_field entered_members[] = {
+    {"on", "occurred_at", "日期", .type = ENTERED_DATE},
+    {"code", "right", "期限", .type = ENTERED_TEXT},
+    {"suit", "suit", "所属案件", .type = ENTERED_TEXT},
+    {"court", "court", "法院", .type = ENTERED_TEXT, .is_informational = true},
+    {"case_no", "case_no", "案号", .type = ENTERED_TEXT, .is_informational = true},
+    {"party", "party", "当事人", .type = ENTERED_PARTY},
+    {"buyer", "buyer", "受让人", .type = ENTERED_TEXT, .is_informational = true},
+    {"difference", "difference", "差额（元）", .type = ENTERED_TEXT, .is_informational = true},
+    {"extra", "fee_extra", "重复或多缴的金额（元）", .type = ENTERED_MONEY, .is_informational = true},
+    {"parties", "parties", "被告", .type = ENTERED_PARTY, .is_list = true},
+    {"note", "note_no", "借据", .type = ENTERED_LOAN_NOTE},
+    {"notes", "notes", "起诉的借据", .type = ENTERED_LOAN_NOTE, .is_list = true},
+    {"thing", "thing", "财产", .type = ENTERED_ASSET},
+    {"things", "things", "一并主张的担保物", .type = ENTERED_ASSET, .is_list = true},
+    {"until", "until", "截止日期", .type = ENTERED_DATE},
+    {"time", "hour", "时间", .type = ENTERED_HOUR},
+    {"days", "days", "履行天数", .type = ENTERED_DAYS},
+    {"way", "way", "审理程序", .type = ENTERED_CHOICE,
+     .choice_labels = {"普通程序", "简易程序", "小额诉讼"}, .choice_codes = {"ordinary", "simple", "small"}},
+    {"how", "how", "结果", .type = ENTERED_CHOICE,
+     .choice_labels = {"执行完毕", "没有财产而终结", "撤回申请"}, .choice_codes = {"paid", "none", "withdrawn"}},
+    {"kind", "thing_kind", "种类", .type = ENTERED_CHOICE,
+     .choice_labels = {"存款", "动产", "不动产或其他"}, .choice_codes = {"deposit", "movable", "other"}},
+    {"measure", "measure", "措施", .type = ENTERED_CHOICE,
+     .choice_labels = {ENFORCEMENT_MEASURES(MEASURE_WORDS)},
+     .choice_codes = {ENFORCEMENT_MEASURES(MEASURE_CODE)}},
+};
+// clang-format on
+const size_t entered_forms_n = COUNT_OF(entered_forms),
+             entered_members_n = COUNT_OF(entered_members);
+
+const struct manual_entry_form *manual_entry_form_of_event(const char *event)
+{
+    for (size_t i = 0; i < COUNT_OF(entered_forms); i++)
+        if (strcmp(entered_forms[i].event, event) == 0) return &entered_forms[i];
+    for (size_t i = 0; i < COUNT_OF(row_forms); i++)
+        if (strcmp(row_forms[i].event, event) == 0) return &row_forms[i];
+    for (size_t i = 0; i < COUNT_OF(status_forms); i++)
+        if (strcmp(status_forms[i].event, event) == 0) return &status_forms[i];
+    for (size_t i = REVIEW_PREFERS_MANUAL_ENTRY; i < COUNT_OF(review_forms); i++)
+        if (strcmp(review_forms[i].event, event) == 0) return &review_forms[i];
+    return NULL;
+}
+
+const struct manual_entry_form *manual_entry_form_for_resolution(
+    enum discrepancy_resolution_kind review)
+{
+    return &review_forms[review];
+}
+
+enum discrepancy_resolution_kind discrepancy_resolution_of_form(
+    const struct manual_entry_form *form)
+{
+    enum discrepancy_resolution_kind review = REVIEW_CONFIRMS_SHORTFALL;
+    while (review > REVIEW_NONE && form != &review_forms[review]) review--;
+    return review;
+}
+
+const struct manual_entry_form *manual_entry_form_of_loan_status(struct bytes status)
+{
+    for (size_t i = 0; i < COUNT_OF(status_forms); i++)
+        if (bytes_eq(bytes_str(status_forms[i].title), status)) return &status_forms[i];
+    return NULL;
+}
+
+const char *manual_entry_requested_loan_status(const json_t *entry)
+{
+    for (size_t i = 0; i < COUNT_OF(status_forms); i++)
+        if (json_member_is(entry, "event", status_forms[i].event)) return status_forms[i].title;
+    return NULL;
+}
+
+static const struct manual_entry_field *find_field_definition(struct bytes key)
+{
+    const struct manual_entry_field *m = entered_members;
+    while (m < entered_members + entered_members_n && !bytes_eq(bytes_str(m->key), key)) m++;
+    assert(m < entered_members + entered_members_n);
+    return m;
+}
+
+const struct manual_entry_field *manual_entry_field_by_key(const char *key)
+{
+    return find_field_definition(bytes_str(key));
+}
+
+bool manual_entry_form_next_field(struct bytes *rest, struct manual_form_field_spec *out)
+{
+    if (rest->n == 0) return false;
+    const struct bytes word = bytes_slice(*rest, 0, bytes_find(*rest, ' '));
+    struct bytes       key = bytes_slice(word, 0, bytes_find(word, '='));
+    struct bytes       label = bytes_slice(word, key.n + (key.n < word.n), word.n);
+    *rest = bytes_slice(*rest, word.n + (word.n < rest->n), rest->n);
+    *out = (struct manual_form_field_spec){.is_optional = bytes_find(key, '?') < key.n,
+                                           .may_be_bank = bytes_find(key, '*') < key.n};
+    key.n -= (size_t)out->is_optional + (size_t)out->may_be_bank;
+    out->definition = find_field_definition(key);
+    if (label.n == 0) label = bytes_str(out->definition->label);
+    (void)snprintf(out->label, sizeof out->label, "%.*s", (int)label.n, (const char *)label.p);
+    return true;
+}
+
+/* --- converting between display names and keys ------------------------------------------------ */
+
+json_t *manual_entry_party_label(const struct loan_history *history, const char *key)
+{
+    const char *label = loan_history_party_by_key(history, key)->label;
+    if (label[0] != 0) return json_string(label);
+    return json_string(strcmp(key, "bank") == 0 ? ENTERED_BANK : "其他当事人");
+}
+
+static json_t *display_name_of_key(const struct loan_history   *history,
+                                   enum manual_entry_field_type type, const char *key)
+{
+    if (type == ENTERED_PARTY) return manual_entry_party_label(history, key);
+    const char *name = type == ENTERED_ASSET ? loan_history_asset_name(history, key) : "";
+    return json_string(name[0] != 0 ? name : key);
+}
+
+static void append_if_absent(json_t *list, const char *text)
+{
+    JSON_EACH(item, list)
+        if (strcmp(json_string_value(item), text) == 0) return;
+    json_array_append_new(list, json_string(text));
+}
+
+static json_t *list_choice_keys(const struct loan_history   *history,
+                                enum manual_entry_field_type type)
+{
+    json_t *keys = json_array();
+    if (type == ENTERED_PARTY) {
+        POOL_EACH(party, history->parties) append_if_absent(keys, party->key);
+    } else if (type == ENTERED_LOAN_NOTE) {
+        POOL_EACH(e, history->events)
+            if (e->note.n > 0) append_if_absent(keys, loan_event_text_as_c_string(e->note));
+    } else {
+        POOL_EACH(asset, history->things) append_if_absent(keys, asset->key);
+    }
+    return keys;
+}
+
+json_t *manual_entry_choice_labels(const struct loan_history   *history,
+                                   enum manual_entry_field_type type)
+{
+    json_t *list = list_choice_keys(history, type), *key;
+    size_t  i;
+    json_array_foreach(list, i, key)
+        json_array_set_new(list, i, display_name_of_key(history, type, json_string_value(key)));
+    return list;
+}
+
+/* Returns the key of the party, note or asset with this name as a new reference, or NULL if the
+ * loan has none. */
+static json_t *find_choice_key_by_name(const struct loan_history   *history,
+                                       enum manual_entry_field_type type, const json_t *name)
+{
+    DEFER(json_unref)
+    json_t *keys = list_choice_keys(history, type),
+           *names = manual_entry_choice_labels(history, type);
+    for (size_t i = 0; i < json_array_size(keys); i++)
+        if (json_equal(json_array_get(keys, i), name) || json_equal(json_array_get(names, i), name))
+            return json_incref(json_array_get(keys, i));
+    const struct bytes text = bytes_str(json_string_value(name));
+    return type == ENTERED_PARTY ? json_string(loan_history_find_party_key(history, text)) : NULL;
+}
+
+static json_t *split_name_list(const char *text)
+{
+    json_t *list = json_array();
+    while (text[0] != 0) {
+        const char  *end = strstr(text, BETWEEN);
+        const size_t n = end == NULL ? strlen(text) : (size_t)(end - text);
+        if (n > 0) json_array_append_new(list, json_stringn(text, n));
+        text += end == NULL ? n : n + strlen(BETWEEN);
+    }
+    return list;
+}
+
+static json_t *join_name_list(const json_t *list)
+{
+    json_t *text = json_string("");
+    for (size_t i = 0; text != NULL && i < json_array_size(list); i++) {
+        DEFER(json_unref) json_t *previous = text;
+        text = json_sprintf("%s%s%s", json_string_value(previous), i == 0 ? "" : BETWEEN,
+                            json_string_value(json_array_get(list, i)));
+    }
+    return text;
+}
+
+json_t *manual_entry_choice_labels_joined(const struct loan_history   *history,
+                                          enum manual_entry_field_type type)
+{
+    DEFER(json_unref) json_t *all = manual_entry_choice_labels(history, type);
+    return join_name_list(all);
+}
+
+json_t *manual_entry_value_text(const struct loan_history *history, const json_t *entry,
+                                const struct manual_entry_field *m)
+{
+    const char *text = json_member_str(entry, m->key);
+    if (text[0] == 0) return NULL;
+    if (!m->is_list) return display_name_of_key(history, m->type, text);
+    DEFER(json_unref) json_t *list = split_name_list(text);
+    for (size_t i = 0; i < json_array_size(list); i++)
+        json_array_set_new(
+            list, i,
+            display_name_of_key(history, m->type, json_string_value(json_array_get(list, i))));
+    return join_name_list(list);
+}
+
+/* --- parsing and validating a submitted form -------------------------------------------------- */
+
+/* The context passed to the callbacks that validate a form: the loan's history, and the field being
+ * parsed. */
+struct field_parse_context {
+    const struct loan_history    *history;
+    struct manual_form_field_spec field;
+};
+
+static enum gz_err reject_name_not_in_loan(struct form_value                *v,
+                                           const struct field_parse_context *x)
+{
+    DEFER(json_unref)
+    json_t *names = manual_entry_choice_labels_joined(x->history, x->field.definition->type);
+    if (names == NULL) return GZ_MEMORY;
+    TRY(buf_add_all(&v->error_message, "不属于该笔贷款：只能是",
+                    json_string_length(names) == 0 ? ENTERED_NO_ASSET : json_string_value(names)));
+    return form_reject_value(v, "。漏记的，请先在贷款详情页补录");
+}
+
+/* Replaces the names of parties, notes or assets with their keys. A court may freeze any asset of a
+ * debtor, so a field for a single asset also accepts an unknown name. */
+static enum gz_err replace_names_with_keys(struct form_value *v)
+{
+    const struct field_parse_context *x = v->form->ctx;
+    const struct manual_entry_field  *m = x->field.definition;
+    const char                       *text = json_string_value(v->json);
+    if (m->is_list && m->type == ENTERED_ASSET && strcmp(text, ENTERED_NO_ASSET) == 0) return GZ_OK;
+    if (x->field.may_be_bank && (strcmp(text, "bank") == 0 || strcmp(text, ENTERED_BANK) == 0))
+        return form_set_value(v, json_string("bank"));
+    DEFER(json_unref)
+    json_t *whole = find_choice_key_by_name(x->history, m->type, v->json), *keys = json_array();
+    DEFER(json_unref)
+    json_t *names = m->is_list && whole == NULL ? split_name_list(text) : json_pack("[O]", v->json);
+    JSON_EACH(name, names) {
+        DEFER(json_unref) json_t *key = find_choice_key_by_name(x->history, m->type, name);
+        if (key == NULL && m->type == ENTERED_ASSET && !m->is_list)
+            return v->form->is_stored ? GZ_OK : form_check_text_length(v, ENTERED_TEXT_MAX);
+        if (key == NULL) return reject_name_not_in_loan(v, x);
+        append_if_absent(keys, json_string_value(key));
+    }
+    if (json_array_size(keys) == 0) return reject_name_not_in_loan(v, x);
+    if (json_array_size(keys) > ENTERED_LIST_MAX)
+        return form_reject_value(v, "数量过多：最多 60 个");
+    return form_set_value(v, join_name_list(keys));
+}
+
+static enum gz_err set_value_to_choice_label(struct form_value *v)
+{
+    return form_set_value(v, json_string(v->field->choices[v->number].word));
+}
+
+static void read_form_field(struct form *form, const struct manual_form_field_spec *spec)
+{
+    /* The most characters that a user may type into a field for names of parties, loan notes or
+     * assets. A name may be much longer than the key that is stored for it. */
+    enum { NAMES_MAX = 20000 };
+    static const struct form_field by_type[] = {
+        [ENTERED_TEXT] = {.type = TYPED_TEXT, .max = ENTERED_TEXT_MAX},
+        [ENTERED_DATE] = {.type = TYPED_ANY_DAY},
+        [ENTERED_HOUR] = {.type = TYPED_HOUR},
+        [ENTERED_DAYS] = {.type = TYPED_WHOLE, .max = DAYS_MAX},
+        [ENTERED_MONEY] = {.type = TYPED_MONEY},
+        [ENTERED_CHOICE] = {.type = TYPED_CHOICE, .check = set_value_to_choice_label},
+        [ENTERED_PARTY] = {.type = TYPED_TEXT, .max = NAMES_MAX, .check = replace_names_with_keys},
+        [ENTERED_LOAN_NOTE] = {.type = TYPED_TEXT,
+                               .max = NAMES_MAX,
+                               .check = replace_names_with_keys},
+        [ENTERED_ASSET] = {.type = TYPED_TEXT, .max = NAMES_MAX, .check = replace_names_with_keys}};
+    const struct manual_entry_field *m = spec->definition;
+    struct form_field                f = by_type[m->type];
+    struct form_choice               choices[ENTERED_CHOICES_MAX + 1] = {0};
+    for (size_t i = 0; m->choice_labels[i] != NULL; i++)
+        choices[i] = (struct form_choice){m->choice_labels[i], m->choice_codes[i]};
+    f.key = m->key;
+    f.label = spec->label;
+    f.is_optional = spec->is_optional;
+    f.choices = choices;
+    form_read_field(form, &f);
+}
+
+static enum gz_err read_reason_and_finish_entry(struct form *form, json_t *entry, struct buf *why)
+{
+    static const struct form_field reason[] = {
+        {"reason", "说明或理由", TYPED_TEXT, .is_optional = true, .max = ENTERED_REASON_MAX}, {0}};
+    TRY(form_read(form, reason, why));
+    return json_object_update(entry, form->values) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+enum gz_err manual_entry_parse_reason(const json_t *input, json_t *entry, struct buf *why)
+{
+    DEFER(form_fini) struct form form = {.body = input, .accepts_json_integers = true};
+    return read_reason_and_finish_entry(&form, entry, why);
+}
+
+enum gz_err manual_entry_parse_party_and_reason(const struct loan_history *history,
+                                                const json_t *input, json_t **out, struct buf *why)
+{
+    struct field_parse_context   x = {history,
+                                      {manual_entry_field_by_key("party"), .label = "当事人"}};
+    DEFER(form_fini) struct form form = {.body = input, .accepts_json_integers = true, .ctx = &x};
+    DEFER(json_unref) json_t    *entry = json_object();
+    read_form_field(&form, &x.field);
+    TRY(read_reason_and_finish_entry(&form, entry, why));
+    return json_assign_or_fail_if_null(out, json_incref(entry));
+}
+
+static enum gz_err parse_manual_entry_form(const struct loan_history *history, struct form input,
+                                           json_t **out, struct buf *why)
+{
+    const struct manual_entry_form *kind =
+        manual_entry_form_of_event(json_member_str(input.body, "event"));
+    struct field_parse_context   x = {.history = history};
+    DEFER(form_fini) struct form form = input;
+    if (kind == NULL) return refuse(why, GZ_MALFORMED, "事项类型不存在：请从“登记”中选择");
+    DEFER(json_unref) json_t *entry = json_pack("{s:s}", "event", kind->event);
+    form.ctx = &x;
+    for (struct bytes rest = bytes_str(kind->field_list);
+         manual_entry_form_next_field(&rest, &x.field);)
+        read_form_field(&form, &x.field);
+    TRY(read_reason_and_finish_entry(&form, entry, why));
+    *out = json_incref(entry);
+    return GZ_OK;
+}
+
+enum gz_err manual_entry_parse(const struct loan_history *history, const json_t *input,
+                               json_t **out, struct buf *why)
+{
+    return parse_manual_entry_form(
+        history, (struct form){.body = input, .accepts_json_integers = true}, out, why);
+}
+
+enum gz_err manual_entry_parse_stored(const struct loan_history *history, const json_t *stored,
+                                      json_t **out, struct buf *why)
+{
+    return parse_manual_entry_form(history, (struct form){.body = stored, .is_stored = true}, out,
+                                   why);
+}
+
+static json_t *field_text_to_event_json(const struct manual_entry_field *m, const char *text)
+{
+    if (m->is_list) return split_name_list(strcmp(text, ENTERED_NO_ASSET) == 0 ? "" : text);
+    if (m->type == ENTERED_DAYS) return json_integer(strtol(text, NULL, 10));
+    for (size_t i = 0; m->choice_labels[i] != NULL; i++)
+        if (strcmp(text, m->choice_labels[i]) == 0) return json_string(m->choice_codes[i]);
+    return json_string(text);
+}
+
+struct loan_event manual_entry_to_event(const json_t *entry, struct memory_pool *pool)
+{
+    DEFER(json_unref) json_t *event = json_pack("{s:s}", "event", json_member_str(entry, "event"));
+    for (const struct manual_entry_field *m = entered_members;
+         m < entered_members + entered_members_n; m++)
+        if (!m->is_informational && json_object_get(entry, m->key) != NULL)
+            json_object_set_new(event, m->key,
+                                field_text_to_event_json(m, json_member_str(entry, m->key)));
+    if (json_member_is(entry, "event", event_shapes[EVENT_ENFORCEMENT_NUMBERED].name))
+        json_object_set(event, "code", json_object_get(entry, "case_no"));
+    pool->has_failed |= event == NULL;
+    return loan_event_decode(event, pool);
+}

@@ -1,0 +1,311 @@
+#include "app/litigation/history/manual_loan_events.h"
+
+#include <string.h>
+
+#include "app/evidence/enter_record_by_hand.h"
+#include "app/litigation/history/court_fee_payments.h"
+#include "app/litigation/history/loan_history_json.h"
+#include "app/litigation/history/suit_progress.h"
+#include "base/beijing.h"
+#include "base/time.h"
+#include "base/wiped_buf.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "store/litigation/rights_waiver_request.h"
+
+/* --- reading manual entries from the loan's records ------------------------------------------- */
+
+void manual_entries_fini(struct manual_entries *list)
+{
+    json_decref(list->json_owner);
+    pool_fini(&list->pool);
+}
+
+/* Decodes the record of a manual entry. If the record only revokes, confirms or sends back another
+ * entry, the result's `form` is NULL. */
+static struct manual_entry decode_manual_entry_record(const struct voucher_record *r,
+                                                      struct manual_entries       *list)
+{
+    const struct bytes event = voucher_recorded(r, BYTES_LIT("event"));
+    const char        *record = pool_copy_string(&list->pool, r->id);
+    json_t            *members = json_object();
+    struct time        at;
+    for (const struct manual_entry_field *m = entered_members;
+         m < entered_members + entered_members_n; m++)
+        json_member_set(members, m->key, voucher_recorded(r, bytes_str(m->record_field)));
+    json_member_set(members, "event", event);
+    json_member_set(members, "reason", voucher_recorded(r, BYTES_LIT("reason")));
+    if (time_decode(json_member_bytes(members, "on"), &at) == GZ_OK)
+        json_object_set_new(members, "on", json_of_date(date_in_beijing(at)));
+    struct manual_entry e = {
+        .form = manual_entry_form_of_event(json_member_str(members, "event")),
+        .kind = loan_event_kind_from_name(event),
+        .loan_status = manual_entry_requested_loan_status(members),
+        .on = json_member_date(members, "on"),
+        .record = record,
+        .first_record = record,
+        .scan_record = voucher_recorded(r, BYTES_LIT("proof")).n > 0 ? record : "",
+        .entered_by = pool_copy_string(&list->pool, voucher_recorded(r, BYTES_LIT("collected_by"))),
+        .reason = json_member_str(members, "reason"),
+        .suit = json_member_str(members, "suit"),
+        .code = json_member_str(members, "code"),
+        .case_no = json_member_str(members, "case_no"),
+        .related_record = pool_copy_string(&list->pool, voucher_recorded(r, BYTES_LIT("about"))),
+        .overruled_court_dates =
+            pool_copy_string(&list->pool, voucher_recorded(r, BYTES_LIT("court_days"))),
+        .overpayment = json_member_money(members, "extra"),
+        .field_values = members};
+    e.review = discrepancy_resolution_of_form(e.form);
+    (void)(money_decode(voucher_recorded(r, BYTES_LIT("difference")), &e.shortfall) == GZ_OK);
+    e.voucher = bytes_starts(bytes_str(e.reason), BYTES_LIT(FEE_VOUCHER_FRONT))
+                    ? e.reason + strlen(FEE_VOUCHER_FRONT)
+                    : "";
+    e.court_fee_charged.is_known = money_decode(voucher_recorded(r, BYTES_LIT("fee_asked")),
+                                                &e.court_fee_charged.sum) == GZ_OK;
+    list->pool.has_failed |= json_array_append_new(list->json_owner, members) != 0;
+    return e;
+}
+
+/* Returns the newest version of the entry with this evidence number, or NULL. */
+static struct manual_entry *find_newest_entry_version(const struct manual_entries *list,
+                                                      struct bytes                 record)
+{
+    struct manual_entry *found = NULL;
+    POOL_EACH(e, *list)
+        if (bytes_eq(bytes_str(e->record), record) ||
+            (found != NULL && strcmp(e->first_record, found->first_record) == 0))
+            found = e;
+    return found;
+}
+
+/* Adds the record of a manual entry to the list. A correction is inserted directly after the entry
+ * that it replaces, because the order of events within a day matters. */
+static enum gz_err add_record_to_manual_entries(const struct voucher_record *r,
+                                                struct manual_entries       *list)
+{
+    struct manual_entry  e = decode_manual_entry_record(r, list);
+    struct manual_entry *earlier =
+        e.review != REVIEW_NONE ? NULL
+                                : find_newest_entry_version(list, bytes_str(e.related_record));
+    const size_t at = earlier == NULL ? list->n : (size_t)(earlier - list->all) + 1;
+    TRY(pool_check_allocations(&list->pool));
+    if (earlier != NULL && e.form == NULL) {
+        if (json_member_is(e.field_values, "event", "taken_back")) earlier->state = ENTERED_REVOKED;
+        earlier->answered_by = e.entered_by;
+        earlier->answer_reason = e.reason;
+    } else if (earlier != NULL) {
+        earlier->state = ENTERED_REPLACED;
+        e.first_record = earlier->first_record;
+        if (e.scan_record[0] == 0) e.scan_record = earlier->scan_record;
+        if (e.voucher[0] == 0) e.voucher = earlier->voucher;
+    }
+    if (e.form == NULL) return GZ_OK;
+    POOL_APPEND(&list->pool, *list, &e);
+    TRY(pool_check_allocations(&list->pool));
+    memmove(&list->all[at + 1], &list->all[at], (list->n - 1 - at) * sizeof e);
+    list->all[at] = e;
+    return GZ_OK;
+}
+
+static enum gz_err load_waiver_review_state(struct db *db, struct manual_entry *entry)
+{
+    static const enum manual_entry_state states[] = {[WAIVER_PENDING] = ENTERED_AWAITS_REVIEW,
+                                                     [WAIVER_CONFIRMED] = ENTERED_IN_FORCE,
+                                                     [WAIVER_RETURNED] = ENTERED_SENT_BACK,
+                                                     [WAIVER_WITHDRAWN] = ENTERED_REVOKED};
+    struct waiver_request                w = {.state = WAIVER_RETURNED};
+    const enum gz_err                    e = waiver_request_get(db, bytes_str(entry->record), &w);
+    if (e != GZ_MISSING) TRY(e);
+    entry->state = states[w.state];
+    return GZ_OK;
+}
+
+/* Returns true if this record is a manual entry that staff made through this system's forms. A
+ * record sent by another system does not count, because its date, proof and author were not
+ * validated. */
+static bool is_manual_entry_record(const struct loan_facts *f, const struct voucher_record *r)
+{
+    return record_is_current_and_of_kind(f, r, ENTERED_KIND) &&
+           bytes_eq(r->source, BYTES_LIT(ENTERED_SOURCE));
+}
+
+enum gz_err manual_entries_read(struct db *db, const struct loan_facts *f,
+                                struct manual_entries *out)
+{
+    DEFER(manual_entries_fini) struct manual_entries list = {.json_owner = json_array()};
+    for (size_t i = 0; i < f->rows.records_n; i++)
+        if (is_manual_entry_record(f, &f->rows.records[i]))
+            TRY(add_record_to_manual_entries(&f->rows.records[i], &list));
+    POOL_EACH(e, list)
+        if (e->kind == EVENT_WAIVED || e->loan_status != NULL) TRY(load_waiver_review_state(db, e));
+    *out = list;
+    list = (struct manual_entries){0};
+    return GZ_OK;
+}
+
+/* --- adding manual entries to the loan's history ---------------------------------------------- */
+
+#define OF_FEES (ON(FEE_DUE) | ON(FEE_PAID))
+
+/* Returns the index at which the event `e` must be inserted in the list. Staff may enter one day's
+ * events in any order, so `e` goes before any event of the same suit and day that logically follows
+ * it. */
+static size_t event_insertion_index(const struct loan_event_list *events,
+                                    const struct loan_event      *e)
+{
+    const uint64_t later = e->kind == EVENT_FILED              ? UINT64_MAX
+                           : loan_event_kind_is_in(e, OF_FEES) ? ON_SUIT_ENDS | ON(EFFECTIVE)
+                           : e->kind == EVENT_DECIDED          ? ON(DECISION_SERVED) | ON(APPEALED)
+                           : e->kind == EVENT_DECISION_SERVED  ? ON(APPEALED)
+                                                               : 0;
+    POOL_EACH(other, *events)
+        if (loan_event_kind_is_in(other, later) &&
+            loan_event_days_since_1970(other) == loan_event_days_since_1970(e) &&
+            bytes_eq(other->suit, e->suit))
+            return (size_t)(other - events->all);
+    return events->n;
+}
+
+static void set_suit_details_from_entry(const json_t *entry, struct loan_history *history)
+{
+    const struct bytes court = json_member_bytes(entry, "court"),
+                       number = json_member_bytes(entry, "case_no");
+    const char             *reference = json_member_str(entry, "suit");
+    const size_t            known = history->suits.n;
+    struct suit_in_history *suit =
+        reference[0] == 0 ? NULL : loan_history_get_or_add_suit(history, reference);
+    if (suit == NULL) return;
+    if (history->suits.n > known)
+        suit->is_entered = bytes_starts(bytes_str(reference), BYTES_LIT(ENTERED_SUIT_FRONT));
+    suit->is_at_counter |= json_member_is(entry, "event", "filed");
+    if (court.n > 0) suit->court = pool_copy_string(&history->pool, court);
+    if (number.n > 0) suit->case_number = pool_copy_string(&history->pool, number);
+}
+
+static bool is_court_fee_entry(const struct manual_entry *e)
+{
+    return e->kind == EVENT_FEE_DUE || e->kind == EVENT_FEE_PAID;
+}
+
+/* Applies an entered fee notice or fee payment to its suit. Returns whether it also becomes an
+ * event. */
+static bool apply_fee_entry(const struct manual_entry *e, struct loan_history *history)
+{
+    struct suit_in_history *suit = loan_history_get_or_add_suit(history, e->suit);
+    if (suit == NULL) return false;
+    if (e->kind == EVENT_FEE_DUE) {
+        fee_notice_apply_to_suit(suit);
+        return true;
+    }
+    const char *voucher = pool_copy_string(&history->pool, bytes_str(e->voucher));
+    struct staff_entered_fee_payments *fee = &suit->fee_entered;
+    const int64_t                      before = fee->amount + fee->extra;
+
+    const bool is_event = fee_payment_apply_to_suit(
+        history,
+        &(struct entered_court_fee_payment){e->on, voucher, e->court_fee_charged, e->overpayment},
+        suit);
+    const struct dated_sum paid = {days_since_1970_or_zero(e->on),
+                                   fee->amount + fee->extra - before};
+    if (paid.amount > 0) POOL_APPEND(&history->pool, fee->payments, &paid);
+    return is_event;
+}
+
+static enum gz_err flag_domicile_conflict(const struct loan_event *entered,
+                                          struct loan_history     *history)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    TRY(buf_add_all(
+        &text, "法院登记",
+        loan_history_party_by_key(history, loan_event_text_as_c_string(entered->party))->label,
+        "在内地有住所，与本行的登记不同。"));
+    discrepancy_add_to_history(history,
+                               (struct discrepancy_to_verify){
+                                   CHECK_DOMICILE, pool_copy_string(&history->pool, entered->suit),
+                                   entered->record, .since = entered->on},
+                               buf_bytes(&text));
+    return GZ_OK;
+}
+
+static void add_reviewer_answer_to_history(const struct manual_entry *e,
+                                           struct loan_history       *history)
+{
+    const struct manual_date_override chosen = {
+        pool_copy_string(&history->pool, bytes_str(e->related_record)),
+        pool_copy_string(&history->pool, bytes_str(e->overruled_court_dates))};
+    const struct bytes about = bytes_str(chosen.entry_record);
+    if (e->review == REVIEW_PREFERS_MANUAL_ENTRY)
+        POOL_APPEND(&history->pool, history->checks.date_overrides, &chosen);
+    if (e->review == REVIEW_VERIFIED)
+        POOL_APPEND(&history->pool, history->checks.verified_records, &about);
+    POOL_EACH(suit, history->suits)
+        if (e->review == REVIEW_CONFIRMS_SHORTFALL && strcmp(suit->reference, e->suit) == 0)
+            suit->difference = (struct optional_amount){true, e->shortfall};
+}
+
+static enum gz_err add_entry_to_history(const struct manual_entry *recorded,
+                                        struct loan_history       *history)
+{
+    DEFER(wiped_buf_fini) struct buf    why = {0};
+    DEFER(pool_fini) struct memory_pool scratch = {0};
+    DEFER(json_unref) json_t           *entry = NULL;
+    const enum gz_err e = manual_entry_parse_stored(history, recorded->field_values, &entry, &why);
+    if (e != GZ_OK) return e == GZ_MALFORMED ? GZ_OK : e;
+    struct loan_event event = manual_entry_to_event(entry, &scratch);
+    event.record = pool_copy_string(&history->pool, bytes_str(recorded->record));
+    TRY(pool_check_allocations(&scratch));
+    if (event.kind == EVENT_FILED && event.suit.n == 0) return GZ_OK;
+    if (loan_event_kind_is_in(&event, ON_ENFORCEMENT_STEPS)) {
+        loan_event_list_add(&history->enforcement_steps, event);
+        return GZ_OK;
+    }
+    /* If the court's docket states the party's domicile, that overrides the manual entry. The
+     * docket's events are already in the history at this point. */
+    const struct loan_event *domicile =
+        event.kind == EVENT_ABROAD ? suit_party_domicile_event(history, event.suit, event.party)
+                                   : NULL;
+    if (domicile != NULL)
+        return domicile->kind == EVENT_MAINLAND ? flag_domicile_conflict(&event, history) : GZ_OK;
+    const bool is_remark = event.kind == EVENT_ASKED || recorded->state == ENTERED_AWAITS_REVIEW;
+    struct loan_event_list *list = is_remark ? &history->remarks : &history->events;
+    set_suit_details_from_entry(entry, history);
+    POOL_EACH(suit, history->suits)
+        if (event.kind == EVENT_SETTLEMENT_SERVED &&
+            bytes_equal_c_string(event.suit, suit->reference))
+            suit->settlement_signature_record = event.record;
+    if (loan_event_kind_is_in(&event, OF_FEES) && !apply_fee_entry(recorded, history)) return GZ_OK;
+    loan_event_list_insert(list, event_insertion_index(list, &event), event);
+    return GZ_OK;
+}
+
+/* Adds the manual entries about court fees to the loan's history, in date order. Call this last,
+ * because the effect of a fee payment depends on the other events. */
+static enum gz_err add_fee_entries_to_history(const struct manual_entries *entries,
+                                              struct loan_history         *history)
+{
+    for (int32_t day = 0, next; day != INT32_MAX; day = next) {
+        next = INT32_MAX;
+        POOL_EACH(e, *entries) {
+            const int32_t own = days_since_1970_or_zero(e->on);
+            if (e->state != ENTERED_IN_FORCE || !is_court_fee_entry(e)) continue;
+            if (own == day) TRY(add_entry_to_history(e, history));
+            else if (own > day && own < next) next = own;
+        }
+    }
+    return GZ_OK;
+}
+
+enum gz_err manual_entries_add_to_history(struct db *db, const struct loan_facts *f,
+                                          struct loan_history *history)
+{
+    DEFER(manual_entries_fini) struct manual_entries entries = {0};
+    TRY(manual_entries_read(db, f, &entries));
+    POOL_EACH(e, entries) {
+        const bool waits = e->state == ENTERED_AWAITS_REVIEW;
+        if ((!waits && e->state != ENTERED_IN_FORCE) || is_court_fee_entry(e)) continue;
+        if (e->review != REVIEW_NONE) add_reviewer_answer_to_history(e, history);
+        else if (e->loan_status == NULL) TRY(add_entry_to_history(e, history));
+        else if (waits) history->unreviewed_on = e->on;
+    }
+    return add_fee_entries_to_history(&entries, history);
+}

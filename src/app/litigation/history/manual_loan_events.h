@@ -1,0 +1,61 @@
+/* Reads the events that staff have entered manually for a loan (case.event records) and adds them
+ * to its history (loan_history.h).
+ *
+ * A record whose field "about" names an earlier record replaces that record, or revokes it if the
+ * event is "taken_back". The events "confirmed" and "sent_back" are a reviewer's decision on a
+ * waiver. A reviewer's answer about a discrepancy leaves the verified record unchanged. Later
+ * corrections to single fields of a record are ignored, because they were not validated. */
+#pragma once
+#include "app/litigation/history/manual_event_forms.h"
+
+/* The state of a manual entry. Only a waiver or a change of the loan's status can wait for a
+ * reviewer or be sent back. */
+enum manual_entry_state {
+    ENTERED_IN_FORCE,
+    ENTERED_REPLACED,
+    ENTERED_REVOKED,
+    ENTERED_AWAITS_REVIEW,
+    ENTERED_SENT_BACK
+};
+/* One event that staff have entered manually. An absent text is "". */
+struct manual_entry {
+    const struct manual_entry_form *form;
+    enum loan_event_kind            kind;
+    const char *loan_status; /* the loan status that the entry requests, or NULL */
+    enum discrepancy_resolution_kind review;
+    enum manual_entry_state          state;
+    struct date                      on;
+    const char *record, *first_record; /* evidence numbers of this entry and of its first version */
+    const char *scan_record; /* the evidence number of the record with the scanned proof */
+    const char *entered_by, *reason, *suit, *code, *case_no;
+    struct optional_amount
+        court_fee_charged; /* the fee that the court was charging when this payment was entered */
+    struct money  overpayment; /* the overpaid part of a fee payment (court_fee_payments.h) */
+    /* For a reviewer's answer: the evidence number of the reviewed record. */
+    const char   *related_record;
+    /* For a reviewer's answer: the shortfall after enforcement that the reviewer confirms. */
+    struct money  shortfall;
+    /* For a reviewer's answer: the dates reported by the court that the reviewer overrules
+     * (discrepancies_to_verify.h). */
+    const char   *overruled_court_dates;
+    /* For a payment of a court fee, the accounting voucher's number. Correcting the entry keeps the
+     * number. */
+    const char   *voucher;
+    const char   *answered_by /* who revoked or reviewed the entry, or NULL */, *answer_reason;
+    const json_t *field_values; /* the values of the form's fields (manual_event_forms.h) */
+};
+struct manual_entries {
+    struct manual_entry *all; /* a correction comes directly after the entry that it corrects */
+    size_t               n;
+    json_t *json_owner; /* Owns the JSON objects and strings to which the entries point. */
+    struct memory_pool pool;
+};
+/* Frees the list. Use with DEFER. */
+void        manual_entries_fini(struct manual_entries *list);
+enum gz_err manual_entries_read(struct db *db, const struct loan_facts *f,
+                                struct manual_entries *out);
+/* Adds the loan's manual entries to its history, as events, remarks, or details of a suit such as
+ * its court. An entry that no longer fits the loan, such as one about a removed party, adds
+ * nothing. */
+enum gz_err manual_entries_add_to_history(struct db *db, const struct loan_facts *f,
+                                          struct loan_history *history);

@@ -1,0 +1,184 @@
+#include "app/litigation/history/money_received_for_suit.h"
+
+#include <string.h>
+
+#include "app/litigation/history/staff_judgment_entries.h"
+#include "app/loan/party_named_in_record.h"
+#include "host/json_object_builder.h"
+#include "host/json_ref.h"
+#include "litigation/judged/duplicate_payment.h"
+
+/* Inserts the payment `m` into the list in date order, after all other payments of the same day. */
+static void insert_payment_by_day(struct received_payment_list *list, struct received_payment m,
+                                  struct memory_pool *pool)
+{
+    POOL_APPEND(pool, *list, &m);
+    if (pool->has_failed) return;
+    size_t at = list->n - 1;
+    for (; at > 0 && days_since_1970_or_zero(list->all[at - 1].on) > days_since_1970_or_zero(m.on);
+         at--)
+        list->all[at] = list->all[at - 1];
+    list->all[at] = m;
+}
+
+/* --- converting booked repayments and manually entered transfers to received payments --------- */
+
+static bool is_entry_for_claimed_loan_note(const struct suit_repayment_filter *scope,
+                                           const struct loan_entry            *e)
+{
+    if (scope->notes.n == 0) return true;
+    return e->note != NULL &&
+           identifier_list_contains(scope->notes,
+                                    bytes_str(history_lookup_key_from_name(e->note->no).text));
+}
+
+static int64_t repayment_total_fen(const struct loan_entry *e)
+{
+    return loan_entry_numeric_value(e, LOAN_PRINCIPAL) +
+           loan_entry_numeric_value(e, LOAN_INTEREST) + loan_entry_numeric_value(e, LOAN_PENALTY) +
+           loan_entry_numeric_value(e, LOAN_COMPOUND);
+}
+
+static bool repayment_matches_suit_filter(const struct suit_repayment_filter *scope,
+                                          const struct loan_entry            *e)
+{
+    return e->kind == LOAN_KIND_REPAYMENT && e->day >= scope->since_day &&
+           (e->use == LOAN_USE_COUNTS || e->use == LOAN_USE_AFTER_CALCULATION_DATE) &&
+           is_entry_for_claimed_loan_note(scope, e);
+}
+
+int64_t fen_repaid_on_suit_notes(const struct suit_repayment_filter *scope,
+                                 const struct loan_entry            *e)
+{
+    return repayment_matches_suit_filter(scope, e) && !loan_entry_text_is(e, LOAN_CHANNEL, "减免")
+               ? repayment_total_fen(e)
+               : 0;
+}
+
+int64_t fen_waived_on_suit_notes(const struct suit_repayment_filter *scope,
+                                 const struct loan_entry            *e)
+{
+    return repayment_matches_suit_filter(scope, e)
+               ? repayment_total_fen(e) - fen_repaid_on_suit_notes(scope, e)
+               : 0;
+}
+
+struct received_payment received_payment_from_repayment(const struct suit_repayment_filter *scope,
+                                                        const struct loan_entry            *e,
+                                                        const struct suit_in_history       *suit,
+                                                        struct memory_pool                 *pool)
+{
+    const struct voucher_record *r = &scope->facts->rows.records[e->record_index];
+    const struct bytes           channel = loan_entry_text(e, LOAN_CHANNEL);
+
+    struct received_payment m = {
+        .on = date_of_days(e->day),
+        .amount = repayment_total_fen(e),
+        .channel = channel.n == 0 ? "还款" : pool_copy_string(pool, channel),
+        .payer = record_party_display_name(scope->facts, r, pool),
+        .transaction_no = pool_copy_string(pool, loan_entry_text(e, LOAN_TRANSACTION_NO)),
+        .record = pool_copy_string(pool, r->id),
+        .principal = loan_entry_numeric_value(e, LOAN_PRINCIPAL),
+        .not_duplicate_record = ""};
+    POOL_EACH(entry, suit->entries)
+        if (judgment_entry_is_in_force(entry, ENTRY_IS_NOT_DUPLICATE) &&
+            strcmp(entry->related_record, m.record) == 0)
+            m.not_duplicate_record = entry->record;
+    return m;
+}
+
+static struct received_payment received_payment_from_transfer(const struct judgment_entry *e)
+{
+    return (struct received_payment){e->on,
+                                     e->amount,
+                                     e->payment_channel,
+                                     e->party_name,
+                                     e->voucher_no,
+                                     e->record,
+                                     .is_staff_entered_transfer = true,
+                                     .has_scan = e->has_scan,
+                                     .seized_on = e->seized_on,
+                                     .not_duplicate_record = ""};
+}
+
+/* --- detecting payments that appear both in the bank's books and in manual entries ------------ */
+
+static struct reported_payment *convert_payments_for_duplicate_check(
+    struct received_payment_list list, struct memory_pool *pool)
+{
+    struct reported_payment *reported =
+        list.n == 0 ? NULL : pool_alloc(pool, list.n * sizeof *reported);
+    for (size_t i = 0; reported != NULL && i < list.n; i++) {
+        const struct received_payment *m = &list.all[i];
+        reported[i] =
+            (struct reported_payment){days_since_1970_or_zero(m->on),
+                                      m->amount,
+                                      bytes_str(m->transaction_no),
+                                      bytes_str(m->payer),
+                                      .is_sent_by_payer = strcmp(m->channel, "手机银行") == 0 ||
+                                                          strcmp(m->channel, "网上银行") == 0 ||
+                                                          strcmp(m->channel, COSTS_FROM_PAYER) == 0,
+                                      .is_marked_separate = m->not_duplicate_record[0] != 0};
+    }
+    return reported;
+}
+
+void suit_collect_received_money(const struct suit_repayment_filter *scope,
+                                 struct suit_in_history *suit, struct memory_pool *pool)
+{
+    const struct loan_calc_result *a = scope->calculation;
+    struct received_payment_list   transfers = {0}, repayments = {0};
+    for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++) {
+        if (!repayment_matches_suit_filter(scope, e)) continue;
+        if (loan_entry_text_is(e, LOAN_CHANNEL, "减免")) suit->waived_fen += repayment_total_fen(e);
+        else
+            insert_payment_by_day(&repayments,
+                                  received_payment_from_repayment(scope, e, suit, pool), pool);
+    }
+    POOL_EACH(e, suit->entries)
+        if (judgment_entry_is_in_force(e, ENTRY_IS_MONEY_RECEIVED))
+            insert_payment_by_day(&transfers, received_payment_from_transfer(e), pool);
+    struct reported_payment *entered = convert_payments_for_duplicate_check(transfers, pool),
+                            *reported = convert_payments_for_duplicate_check(repayments, pool);
+    if (pool->has_failed) return;
+    duplicate_payments_find(entered, transfers.n, reported, repayments.n);
+    for (size_t i = 0; i < repayments.n; i++) {
+        struct received_payment share = repayments.all[i], rest = share;
+        share.amount = reported[i].duplicate_amount;
+        rest.amount -= share.amount;
+        assert(share.amount <= 0 || transfers.all != NULL);
+        if (share.amount > 0)
+            POOL_APPEND(pool, transfers.all[reported[i].transfer_index].matching_repayments,
+                        &share);
+        if (rest.amount > 0) insert_payment_by_day(&suit->received_payments, rest, pool);
+    }
+    POOL_EACH(m, transfers) insert_payment_by_day(&suit->received_payments, *m, pool);
+}
+
+int64_t received_payment_booked_fen(const struct received_payment *m)
+{
+    int64_t sum = m->is_staff_entered_transfer ? 0 : m->amount;
+    POOL_EACH(share, m->matching_repayments) sum += share->amount;
+    return sum;
+}
+
+json_t *received_payment_list_encode(struct received_payment_list list)
+{
+    DEFER(json_unref) json_t *rows = json_array();
+    POOL_EACH(m, list) {
+        DEFER(json_unref) json_t *booked = json_array();
+        POOL_EACH(share, m->matching_repayments)
+            json_array_append_new(booked, JSON_OBJECT_OF(PUT("on", share->on),
+                                                         PUT("amount", money_of_fen(share->amount)),
+                                                         PUT("record", share->record)));
+        json_t *row = JSON_OBJECT_OF(
+            PUT("on", m->on), PUT("amount", money_of_fen(m->amount)), PUT("way", m->channel),
+            PUT_IF(m->payer[0] != 0, "by", m->payer), PUT_IF(m->has_scan, "scan", m->record),
+            PUT_IF_ANY("seized_on", json_of_date_if_any(m->seized_on)), PUT("record", m->record),
+            PUT_IF(m->is_staff_entered_transfer, "booked", json_incref(booked)),
+            PUT_IF(!m->is_staff_entered_transfer, "principal", money_of_fen(m->principal)),
+            PUT_IF(m->not_duplicate_record[0] != 0, "apart", m->not_duplicate_record));
+        if (json_array_append_new(rows, row) != 0) return NULL;
+    }
+    return json_incref(rows);
+}

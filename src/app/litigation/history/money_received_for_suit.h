@@ -1,0 +1,63 @@
+/* The money received for a decided suit: repayments of its notes, and the transfers that staff have
+ * entered. Money that appears as both counts once (litigation/judged/duplicate_payment.h). */
+#pragma once
+#include "app/litigation/history/loan_history.h"
+
+/* The payment channel that is recorded when a defendant has paid costs directly to the bank. */
+#define COSTS_FROM_PAYER "对方直接付的费用"
+
+/* One sum that the bank has received: a repayment from its books, or a transfer that staff have
+ * entered by hand. Amounts are in fen, and an absent text is "". */
+struct received_payment {
+    struct date                  on;
+    int64_t                      amount;
+    const char                  *channel, *payer, *transaction_no, *record;
+    bool                         is_staff_entered_transfer;
+    /* The fields has_scan, seized_on and matching_repayments are set only for a transfer that staff
+     * have entered by hand. */
+    bool                         has_scan;
+    /* The day on which the court seized the money or confirmed the auction. */
+    struct date                  seized_on;
+    /* The repayments, or parts of repayments, with which the bank's books record the same money as
+     * this hand-entered transfer. */
+    struct received_payment_list matching_repayments;
+    /* The fields `principal` and not_duplicate_record are set only for a repayment from the bank's
+     * books. */
+    /* The fen of the repayment that the bank's books applied to principal. */
+    int64_t                      principal;
+    /* The evidence number of the record in which staff declared that this repayment is not the same
+     * money as any transfer; "" if there is no such record. */
+    const char                  *not_duplicate_record;
+};
+/* Returns the list as a new JSON array, for the web UI and the cache. */
+json_t *received_payment_list_encode(struct received_payment_list list);
+
+struct suit_repayment_filter {
+    const struct loan_facts       *facts;
+    const struct loan_calc_result *calculation;
+    /* The keys of the loan notes that the suit claims. An empty list means all notes. */
+    struct identifier_list         notes;
+    /* Repayments count for the suit from this day on, in days since 1970. */
+    int32_t                        since_day;
+};
+/* Sets suit->received_payments to the money received for a decided suit, and suit->waived_fen to
+ * the amount waived. The suit must already have the entries that staff made about its judgment. */
+void suit_collect_received_money(const struct suit_repayment_filter *scope,
+                                 struct suit_in_history *suit, struct memory_pool *pool);
+
+/* Converts the repayment entry `e` to a received sum with its full amount, ignoring any overlap
+ * with hand-entered transfers. The result's texts are allocated in the pool. */
+struct received_payment received_payment_from_repayment(const struct suit_repayment_filter *scope,
+                                                        const struct loan_entry            *e,
+                                                        const struct suit_in_history       *suit,
+                                                        struct memory_pool                 *pool);
+/* Returns the amount in fen that the loan entry `e` repays on the loan notes that the suit claims.
+ * Returns 0 if the entry is not such a repayment. */
+int64_t                 fen_repaid_on_suit_notes(const struct suit_repayment_filter *scope,
+                                                 const struct loan_entry            *e);
+/* Returns the amount in fen that the loan entry `e` waives (减免) on the loan notes that the suit
+ * claims. */
+int64_t                 fen_waived_on_suit_notes(const struct suit_repayment_filter *scope,
+                                                 const struct loan_entry            *e);
+/* Returns how many fen of the received sum `m` appear as repayments in the bank's books. */
+int64_t                 received_payment_booked_fen(const struct received_payment *m);

@@ -1,0 +1,120 @@
+/* Stores a loan's repayment offers, the consents to them, and a cached status of the agreed plan.
+ * Code that has the loan's history should get that status from agreed_repayment_plan.h. */
+#pragma once
+#include "app/bank.h"
+#include "litigation/judged/instalment_plan_status.h"
+#include "litigation/loan_event.h"
+#include "store/litigation/loan_settlement_row.h"
+#include "store/people/user_account.h"
+
+/* An event that the settlement's state machine has accepted. */
+struct settlement_history_event {
+    enum settlement_event_kind kind;
+    struct time                at;
+    int64_t                    offer_number;
+    bool                       is_by_customer;
+    /* The name of the person who acted, and the plan or reason as text. Each is "" if absent. */
+    const char                *by, *text;
+};
+
+/* The loan notes and payments from which the debt in a settlement offer was calculated. */
+struct settlement_offer_debt_basis {
+    struct identifier_list
+            notes; /* the keys of the loan notes covered; older releases stored none */
+    /* The fen known to be paid on the offer's loan notes: in total, and on the day of the offer.
+     * Older releases did not store the total. */
+    int64_t paid_fen, paid_on_offer_day;
+    bool    is_total_paid_known;
+};
+
+/* The days (since 1970) during which the bank wrongly saw a plan as fulfilled or breached. */
+struct wrong_plan_state_period {
+    enum instalment_plan_state
+            assumed_state; /* INSTALMENT_PLAN_NONE if no error awaits acknowledgement */
+    int64_t from_day, until_day;
+    bool    was_acted_on; /* a letter, suit or motion was sent, or a waiver booked, meanwhile */
+};
+
+/* A loan's settlement: its offers, agreed repayment plan and progress. Texts are never NULL. */
+struct repayment_settlement {
+    int64_t                 loan_id;
+    struct loan_settlement  state_machine;
+    struct settlement_offer agreed; /* the last agreed plan, even if fulfilled or breached */
+    struct date             agreed_on;
+    struct settlement_offer_debt_basis newest_basis, agreed_basis;
+    /* The previous plan, if it was replaced before it was known to be fulfilled. If late records
+     * show that the previous plan was fulfilled, it becomes the agreed plan again. */
+    struct replaced_repayment_plan {
+        struct settlement_offer            offer;
+        struct settlement_offer_debt_basis basis;
+        struct date                        agreed_on;
+    } previous;
+    int64_t     officer, approver;   /* account IDs; 0 if none */
+    const char *consenting_customer; /* the person who last agreed on behalf of the borrower */
+    bool was_mediated; /* a court settlement (调解书) existed before the plan was agreed */
+    bool has_unacknowledged_outcome; /* staff have yet to acknowledge a refusal, lapse or breach */
+    struct {
+        struct settlement_history_event *all; /* the settlement's events, oldest first */
+        size_t                           n;
+    } events;
+
+    /* The fields below are cached from the last comparison of the plan with the loan's records. */
+    const char *handle, *borrower, *contract_no, *suit;
+    const char *claimed_payments_text;      /* the payments that defendants say they have made */
+    struct instalment_plan_status progress; /* how far the plan is paid; missed days are not set */
+    int64_t remainder_to_waive;             /* the fen to waive once the plan is fulfilled */
+    bool    needs_confirmation_motion; /* a pending case still needs a motion to confirm the plan */
+    bool    is_mediated; /* the terms of a court settlement (调解书) have replaced the plan */
+    /* How often the agreed plan's state has changed, and the day of the last change. */
+    int64_t state_change_count, state_changed_day;
+    int64_t total_changed_s; /* when a reversed payment last changed the plan's total; 0: never */
+    struct wrong_plan_state_period misjudged;
+
+    struct memory_pool pool;
+};
+void repayment_settlement_fini(struct repayment_settlement *s);
+
+/* Reads the loan's settlement, whose state is SETTLEMENT_NONE if there was never an offer. The
+ * caller must not hold the lock on the encryption keys (key_gate.h). */
+enum gz_err repayment_settlement_read(const struct bank *bank, struct db *db, int64_t loan_id,
+                                      struct repayment_settlement *out);
+/* Decrypts and decodes the text of a settlement row. The caller must set out->loan_id first. */
+enum gz_err repayment_settlement_decrypt(const struct bank *bank, struct db *db,
+                                         struct bytes ciphertext, struct repayment_settlement *out);
+/* Encrypts and stores the settlement. Requires a transaction and the key lock (key_gate.h). */
+enum gz_err repayment_settlement_write(const struct bank *bank, struct db *db,
+                                       const struct repayment_settlement *s, int64_t checked_day,
+                                       int64_t checked_version);
+
+/* Returns the offer's instalments, with unadjusted dates, in `buffer` (OWED_INSTALMENTS_MAX). */
+struct dated_sums          settlement_offer_instalments(const struct settlement_offer *o,
+                                                        struct dated_sum              *buffer);
+/* Converts the offer to debt calculation terms. `buffer` holds OWED_INSTALMENTS_MAX items. */
+struct judgment_debt_terms settlement_offer_to_debt_terms(const struct settlement_offer *o,
+                                                          struct dated_sum              *buffer);
+/* Adds `extra_fen`, if positive, to the last instalment, in `buffer` (OWED_INSTALMENTS_MAX). */
+struct settlement_offer    settlement_offer_raise_last_instalment(
+       const struct settlement_offer *o, int64_t extra_fen, struct settlement_instalment *buffer);
+/* Returns the offer with `paid` fen deducted from its first instalments, omitting paid ones. */
+struct settlement_offer settlement_offer_deduct_paid(const struct settlement_offer *o, int64_t paid,
+                                                     struct settlement_instalment *buffer);
+/* Returns the agreed plan, plus any payments that were deducted from it but reversed later. */
+struct settlement_offer settlement_plan_with_reversed_payments(
+    const struct repayment_settlement *s, struct settlement_instalment *buffer);
+void                          settlement_swap_with_previous_plan(struct repayment_settlement *s);
+/* Returns which of the offer's instalments `paid_fen` covers, ignoring the dates of payment. */
+struct instalment_plan_status settlement_offer_payment_status(const struct settlement_offer *o,
+                                                              int64_t                   paid_fen,
+                                                              struct instalment_status *statuses);
+/* First date not overdue: yesterday until core banking's nightly files are due, then today. */
+struct date earliest_due_date_not_overdue(const struct bank *bank, struct time now);
+
+bool               settlement_has_open_offer(const struct repayment_settlement *s);
+/* Whether an agreed plan is in progress: neither fulfilled nor breached. */
+bool               settlement_plan_is_running(const struct repayment_settlement *s);
+/* Checks whether `who` may trigger this event on the open offer, without changing anything. */
+enum event_refusal settlement_check_event_allowed(const struct repayment_settlement *s,
+                                                  const struct account              *who,
+                                                  enum settlement_event_kind         kind);
+/* Describes who triggers a settlement event, and when. A NULL person means the program's timer. */
+struct event_actor settlement_event_actor(const struct account *person, struct time at);

@@ -1,0 +1,128 @@
+#include "app/litigation/history/staff_judgment_entries.h"
+
+#include <stdlib.h>
+
+#include "app/evidence/enter_record_by_hand.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+
+// clang-format off
+static const char *const entry_texts[] = {
+    "event", "title", "suit", "paper", "instance", "principal", "interest", "penalty", "compound",
+    "costs", "fee", "counted_until", "deducted_until", "runs", "rate", "compound_rate", "day_base",
+    "days", "on_default", "delay", "other", "grounds", "day", "amount", "way", "voucher_no",
+    "party.name", "lead", "about", "reason", "damages", "rate_text", "runs_until",
+    "runs_until_day", "late_sum", "late_rate", "late_from", "seized_on", "own_fee", "operative"};
+// clang-format on
+/* The list-valued fields of an entry about a judgment. A record stores each as a string that
+ * contains JSON. */
+static const char *const entry_lists[] = {"liable", "instalments", "bases", "accrues"};
+
+/* Converts a stored record of the kind case.judgment to the JSON of a staff entry about a judgment.
+ * Later corrections to single fields of the record are ignored, because they were not validated. */
+static json_t *record_to_judgment_entry_json(const struct voucher_record *r)
+{
+    json_t *entry = json_pack("{s:s}", "state", "counts");
+    for (size_t i = 0; i < COUNT_OF(entry_texts); i++)
+        json_member_set(entry, entry_texts[i], voucher_recorded(r, bytes_str(entry_texts[i])));
+    for (size_t i = 0; i < COUNT_OF(entry_lists); i++) {
+        const struct bytes text = voucher_recorded(r, bytes_str(entry_lists[i]));
+        if (text.n > 0) json_object_set_new(entry, entry_lists[i], json_parse(text));
+    }
+    json_member_set(entry, "record", r->id);
+    if (voucher_recorded(r, BYTES_LIT("proof")).n > 0) json_member_set(entry, "scan", r->id);
+    json_member_set(entry, "by", voucher_recorded(r, BYTES_LIT("collected_by")));
+    json_member_set(entry, "at", voucher_recorded(r, BYTES_LIT("occurred_at")));
+    return entry;
+}
+
+static struct judgment_entry_authorship decode_entry_author(const json_t *stored)
+{
+    struct judgment_entry_authorship s = {json_member_str(stored, "title"),
+                                          json_member_str(stored, "by"),
+                                          .reason = json_member_str(stored, "reason")};
+    (void)(time_decode(json_member_bytes(stored, "at"), &s.at) == GZ_OK);
+    return s;
+}
+
+struct judgment_entry judgment_entry_decode(const json_t *stored, struct memory_pool *pool)
+{
+    static const char *const events[] = {"", "part", "transfer", "apart", "lead"};
+    const json_t            *answer = json_object_get(stored, "answer");
+    struct judgment_entry    e = {.kind = ENTRY_IS_ASSET_LEAD,
+                                  .is_in_force = json_member_is(stored, "state", "counts"),
+                                  .has_scan = json_object_get(stored, "scan") != NULL,
+                                  .is_revoked = answer != NULL,
+                                  .record = json_member_str(stored, "record"),
+                                  .related_record = json_member_str(stored, "about"),
+                                  .court_file_digest = json_member_str(stored, "operative"),
+                                  .entered = decode_entry_author(stored),
+                                  .revoked = decode_entry_author(answer),
+                                  .on = json_member_date(stored, "day"),
+                                  .seized_on = json_member_date(stored, "seized_on"),
+                                  .amount = money_fen(json_member_money(stored, "amount")),
+                                  .party_name = json_member_str(stored, "party.name"),
+                                  .payment_channel = json_member_str(stored, "way"),
+                                  .voucher_no = json_member_str(stored, "voucher_no"),
+                                  .asset_lead = json_member_str(stored, "lead"),
+                                  .stored = stored};
+    while (e.kind > ENTRY_IS_OTHER && !json_member_is(stored, "event", events[e.kind])) e.kind--;
+    if (e.kind != ENTRY_IS_OPERATIVE_PART) return e;
+    e.part = pool_alloc(pool, sizeof *e.part);
+    if (e.part == NULL) e.kind = ENTRY_IS_OTHER;
+    else *e.part = operative_part_decode(stored, pool);
+    return e;
+}
+
+static bool is_current_operative_part(const json_t *stored)
+{
+    return json_member_is(stored, "event", "part") && json_member_is(stored, "state", "counts");
+}
+
+/* Applies the staff entry `later` to the earlier entries about the same judgment, which it may
+ * revoke or replace. A newer operative part replaces an older one of the same court instance, even
+ * if two people entered them at once. */
+static void apply_later_judgment_entry(json_t *entries, json_t *later)
+{
+    const bool is_undoing = json_member_is(later, "event", "taken_back");
+    JSON_EACH(entry, entries) {
+        if (is_undoing && json_member_is(entry, "record", json_member_str(later, "about"))) {
+            json_object_set_new(entry, "state", json_string("taken_back"));
+            json_object_set(entry, "answer", later);
+        } else if (is_current_operative_part(later) && is_current_operative_part(entry) &&
+                   json_member_is(entry, "instance", json_member_str(later, "instance"))) {
+            json_object_set_new(entry, "state", json_string("replaced"));
+        }
+    }
+    if (!is_undoing) json_array_append(entries, later);
+}
+
+/* Returns only the entries that staff have made through this system. Records sent by another system
+ * are ignored, because they have bypassed the validation of entries. */
+json_t *judgment_entries_of_suit(const struct loan_facts *f, const char *suit)
+{
+    json_t *entries = json_array();
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        const struct voucher_record *r = &f->rows.records[i];
+        if (!record_is_current_and_of_kind(f, r, JUDGMENT_KIND) ||
+            !bytes_eq(r->source, BYTES_LIT(ENTERED_SOURCE)) ||
+            !bytes_eq(voucher_recorded(r, BYTES_LIT("suit")), bytes_str(suit)))
+            continue;
+        DEFER(json_unref) json_t *entry = record_to_judgment_entry_json(r);
+        apply_later_judgment_entry(entries, entry);
+    }
+    return entries;
+}
+
+json_t *judgment_entry_to_record_fields(const json_t *entry)
+{
+    json_t *fields = json_object();
+    for (size_t i = 0; i < COUNT_OF(entry_texts); i++)
+        json_member_set(fields, entry_texts[i], json_member_bytes(entry, entry_texts[i]));
+    for (size_t i = 0; i < COUNT_OF(entry_lists); i++) {
+        char *text = json_dumps(json_object_get(entry, entry_lists[i]), JSON_COMPACT);
+        json_object_set_new(fields, entry_lists[i], json_string(text));
+        free(text);
+    }
+    return fields;
+}

@@ -1,0 +1,57 @@
+/* What staff have entered about a decided suit: the loan's records of the kind case.judgment. An
+ * entry is stored as a JSON object with the record's fields as texts, and these fields:
+ *
+ * - event: "part" (the operative part), "transfer" (money received), "lead", or "apart" (the
+ *   repayment that `about` names is not the same money as any transfer).
+ * - liable: [{"key", "part", "max"?, "max_principal"?}], the liable parties.
+ * - instalments: [{"on", "amount"}].
+ * - bases: [{"on", "amount"}], the principal that bears interest up to each day.
+ * - rate_text: a named rate in the decision's words; older entries lack it. `rate` has it as a
+ *   yearly percentage, and is absent if the rate follows the loan prime rate (LPR).
+ * - accrues: how interest accrues (app/operative_part_json.h), unless `rate` says everything.
+ * - operative: the SM3 of the court's file that the officer saw (court_sent_operative_part.h).
+ * - record, by, at: the entry's evidence number, the account that entered it, and when.
+ * - scan: the same evidence number, if the record has a scan.
+ * - state: "counts", "replaced" or "taken_back"; the last adds `answer`: {"by", "at", "reason"}. */
+#pragma once
+#include "app/litigation/history/judgment_operative_part.h"
+#include "app/loan/loan_facts_from_records.h"
+
+enum judgment_entry_kind {
+    ENTRY_IS_OTHER,
+    ENTRY_IS_OPERATIVE_PART,
+    ENTRY_IS_MONEY_RECEIVED,
+    ENTRY_IS_NOT_DUPLICATE,
+    ENTRY_IS_ASSET_LEAD
+};
+/* Who made or revoked a staff entry about a judgment, when and why. */
+struct judgment_entry_authorship {
+    const char *title, *account, *reason;
+    struct time at;
+};
+/* One decoded entry that staff have made about a decided suit. An absent text is "". */
+struct judgment_entry {
+    enum judgment_entry_kind         kind;
+    bool                             is_in_force, has_scan, is_revoked;
+    const char                      *record, *related_record, *court_file_digest;
+    struct judgment_entry_authorship entered, revoked;
+    struct date                      on, seized_on;
+    int64_t                          amount; /* in fen */
+    const char                      *party_name, *payment_channel, *voucher_no, *asset_lead;
+    struct operative_part
+                 *part;   /* the judgment's operative part; set for ENTRY_IS_OPERATIVE_PART only */
+    const json_t *stored; /* the entry's JSON, to prefill the form for a correction */
+};
+/* Decodes an entry that staff have made about a decided suit. The result's texts point into
+ * `stored`. Memory is allocated from the pool only if the entry is an operative part. */
+struct judgment_entry judgment_entry_decode(const json_t *stored, struct memory_pool *pool);
+static inline bool    judgment_entry_is_in_force(const struct judgment_entry *e,
+                                                 enum judgment_entry_kind     kind)
+{
+    return e->is_in_force && e->kind == kind;
+}
+
+/* Returns what staff have entered about the suit's judgment as a new JSON array, oldest first. */
+json_t *judgment_entries_of_suit(const struct loan_facts *f, const char *suit);
+/* Returns a new JSON object with the fields of the case.judgment record that stores this entry. */
+json_t *judgment_entry_to_record_fields(const json_t *entry);

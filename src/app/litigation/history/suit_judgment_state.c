@@ -1,0 +1,322 @@
+#include "app/litigation/history/suit_judgment_state.h"
+
+#include "app/litigation/history/court_sent_operative_part.h"
+#include "app/litigation/history/money_received_for_suit.h"
+#include "app/litigation/history/loan_debt.h"
+#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/settings/suit_settings.h"
+#include "host/json_type_conversions.h"
+
+/* --- determining when and how a suit was decided ---------------------------------------------- */
+
+struct suit_decision_summary suit_summarise_decision(const struct loan_history *history,
+                                                     const char                *suit)
+{
+    const struct docket_summary *docket_summary =
+        &loan_history_suit_by_reference(history, suit)->course;
+    struct date first = loan_event_date(suit_last_event_of_kinds(history, suit, ON(DECIDED)));
+    struct date second = docket_summary->appeal_decided_on;
+    if (suit_event_ending_without_judgment(history, suit) != NULL)
+        return (struct suit_decision_summary){0};
+    if (first.year == 0)
+        first = loan_event_date(suit_last_event_of_kinds(history, suit, ON(DECISION_SERVED)));
+    if (second.year == 0)
+        second = loan_event_date(suit_last_event_of_kinds(history, suit, ON(FINAL_SERVED)));
+    if (docket_summary->mediated_on.year != 0 &&
+        days_since_1970_or_zero(docket_summary->mediated_on) >= days_since_1970_or_zero(first))
+        return (struct suit_decision_summary){docket_summary->mediated_on, DECIDED_BY_SETTLEMENT,
+                                              first.year != 0, false};
+    if (first.year == 0)
+        return (struct suit_decision_summary){
+            .on = loan_event_date(suit_last_event_of_kinds(history, suit, ON(EFFECTIVE)))};
+    /* The current decision is the appeal court's only if that is not older than the first-instance
+     * judgment. An older appeal decision either concerned a ruling or remanded the case. */
+    const bool is_second = days_since_1970_or_zero(second) >= days_since_1970_or_zero(first);
+    return (struct suit_decision_summary){is_second ? second : first, DECIDED_BY_JUDGMENT,
+                                          is_second, second.year != 0 && !is_second};
+}
+
+/* Returns true if the operative part that staff entered belongs to a decision that no longer
+ * applies: a mediated settlement (调解书) that a first-instance judgment has replaced, or the
+ * reverse. That happens if the earlier decision is struck from the docket, or a party backs out of
+ * it. */
+static bool belongs_to_replaced_decision(const struct judgment_entry *entry,
+                                         struct suit_decision_summary decision)
+{
+    if (decision.document_kind == DECIDED_BY_UNKNOWN ||
+        decision.document_kind == entry->part->document_kind ||
+        entry->part->instance == DECIDED_IN_SECOND_INSTANCE ||
+        (decision.is_decided_on_appeal && decision.document_kind != DECIDED_BY_JUDGMENT))
+        return false;
+    return days_since_1970_or_zero(entry->on) < days_since_1970_or_zero(decision.on) ||
+           entry->court_file_digest[0] != 0;
+}
+
+const struct judgment_entry *judgment_last_entered_operative_part(
+    const struct loan_history *history, const char *suit)
+{
+    const struct suit_in_history *own = loan_history_suit_by_reference(history, suit);
+    const struct judgment_entry  *last = NULL;
+    POOL_EACH(entry, own->entries)
+        if (judgment_entry_is_in_force(entry, ENTRY_IS_OPERATIVE_PART)) last = entry;
+    return last != NULL &&
+                   belongs_to_replaced_decision(last, suit_summarise_decision(history, suit))
+               ? NULL
+               : last;
+}
+
+const struct judgment_entry *judgment_current_operative_part(const struct loan_history *history,
+                                                             const char                *suit)
+{
+    const struct judgment_entry *last = judgment_last_entered_operative_part(history, suit);
+    if (last == NULL) return NULL;
+    const struct suit_decision_summary j = suit_summarise_decision(history, suit);
+    if (j.is_retried && days_since_1970_or_zero(last->on) < days_since_1970_or_zero(j.on))
+        return NULL;
+    return last->part->instance == DECIDED_IN_FIRST_INSTANCE && j.is_decided_on_appeal ? NULL
+                                                                                       : last;
+}
+
+/* --- applying the money received to the operative part ---------------------------------------- */
+
+/* LAW 法释〔2014〕8号#3
+ * Returns the day from which recovered money reduces the debt. That is normally the day of arrival.
+ * Money from a seizure or an auction counts from the day of the court's ruling, however late it
+ * arrives. But the judgment has already deducted payments up to `deducted_until`, so money that
+ * arrived after that day never counts from that day or earlier. */
+static int32_t day_payment_reduces_debt(const struct received_payment *m,
+                                        const struct operative_part   *part)
+{
+    const int32_t seized = days_since_1970_or_zero(m->seized_on),
+                  open = part->terms.deducted_until + 1;
+    if (seized == 0 || days_since_1970_or_zero(m->on) < open) return days_since_1970_or_zero(m->on);
+    return seized > open ? seized : open;
+}
+
+size_t payment_index_in_recoveries(const struct suit_in_history *suit, size_t payment_index)
+{
+    const int32_t own =
+        day_payment_reduces_debt(&suit->received_payments.all[payment_index], suit->part);
+    size_t place = 0;
+    for (size_t i = 0; i < suit->received_payments.n; i++) {
+        const int32_t day = day_payment_reduces_debt(&suit->received_payments.all[i], suit->part);
+        place += day < own || (day == own && i < payment_index);
+    }
+    return place;
+}
+
+static void add_payment_to_recoveries(struct loan_history           *history,
+                                      const struct received_payment *m, struct operative_part *part)
+{
+    const char            *key = loan_history_find_party_key(history, bytes_str(m->payer));
+    const struct bytes     payer = bytes_str(key == NULL ? "" : key);
+    const struct dated_sum paid = {day_payment_reduces_debt(m, part), m->amount};
+    POOL_APPEND(&history->pool, part->recoveries, &paid);
+    POOL_APPEND(&history->pool, part->payers, &payer);
+    if (history->pool.has_failed) return;
+    size_t at = part->recoveries.n - 1;
+    for (; at > 0 && part->recoveries.all[at - 1].day > paid.day; at--) {
+        part->recoveries.all[at] = part->recoveries.all[at - 1];
+        part->payers.all[at] = part->payers.all[at - 1];
+    }
+    part->recoveries.all[at] = paid;
+    part->payers.all[at] = payer;
+}
+
+/* Sets suit->part to the judgment's current operative part, and adds to it the known loan prime
+ * rate (LPR) quotes and the money received. */
+static void set_current_operative_part(struct loan_history *history, struct suit_in_history *suit)
+{
+    const struct judgment_entry *entry = judgment_current_operative_part(history, suit->reference);
+    if (entry == NULL) return;
+    struct operative_part *part = suit->part = entry->part;
+    JSON_EACH(row, json_object_get(suit->judgment_json, "lpr")) {
+        struct prime_rate_announcement quote;
+        if (suit_settings_decode_loan_prime_rate(row, &quote))
+            POOL_APPEND(&history->pool, part->terms.floating.newer_announcements, &quote);
+    }
+    part->terms.late.rate.newer_announcements = part->terms.compound_floating.newer_announcements =
+        part->terms.floating.newer_announcements;
+    POOL_EACH(m, suit->received_payments) add_payment_to_recoveries(history, m, part);
+}
+
+static void decode_judgment_entries(struct suit_in_history *suit, struct memory_pool *pool)
+{
+    JSON_EACH(stored, json_object_get(suit->judgment_json, "entries")) {
+        const struct judgment_entry entry = judgment_entry_decode(stored, pool);
+        POOL_APPEND(pool, suit->entries, &entry);
+    }
+}
+
+void judgment_restore_from_cache(struct loan_history *history, struct suit_in_history *suit)
+{
+    decode_judgment_entries(suit, &history->pool);
+    JSON_EACH(row, json_object_get(suit->judgment_json, "came_in")) {
+        const struct received_payment m = {
+            json_member_date(row, "on"), money_fen(json_member_money(row, "amount")),
+            .payer = json_member_str(row, "by"), .seized_on = json_member_date(row, "seized_on")};
+        POOL_APPEND(&history->pool, suit->received_payments, &m);
+    }
+    set_current_operative_part(history, suit);
+}
+
+/* --- adding each judgment's payment state to the loan's history ------------------------------- */
+
+/* Returns the suit's loan notes that are not settled in the bank's books. The list is allocated in
+ * the pool. */
+static struct identifier_list unsettled_loan_notes(const struct loan_history *history,
+                                                   const char *suit, struct memory_pool *pool)
+{
+    const struct loan_event *filed = suit_last_event_of_kinds(history, suit, ON(FILED));
+    struct identifier_list   notes = {0};
+    for (size_t i = 0; filed != NULL && i < filed->notes.n; i++)
+        POOL_APPEND(pool, notes, &filed->notes.all[i]);
+    const bool is_all = notes.n == 0;
+    POOL_EACH(e, history->events) {
+        if (is_all && e->kind == EVENT_LENT) POOL_APPEND(pool, notes, &e->note);
+        if (e->kind != EVENT_SETTLED) continue;
+        size_t kept = 0;
+        POOL_EACH(note, notes)
+            if (!bytes_eq(*note, e->note)) notes.all[kept++] = *note;
+        notes.n = kept;
+    }
+    return notes;
+}
+
+static bool is_enforcement_waived(const struct loan_history *history, const char *suit)
+{
+    POOL_EACH(e, history->events)
+        if (e->kind == EVENT_WAIVED && bytes_equal_c_string(e->code, "enforce") &&
+            bytes_equal_c_string(e->suit, suit))
+            return true;
+    return false;
+}
+
+/* Sets the day on which the judgment was paid (paid_on) or from which it can be enforced
+ * (enforce_from). Marks the loan notes of a paid judgment as settled, at the earliest from the day
+ * on which the judgment takes effect. */
+static enum gz_err set_judgment_payment_dates(struct loan_history    *history,
+                                              struct suit_in_history *suit)
+{
+    struct loan_debt  debt;
+    const enum gz_err e = loan_debt_on_day(
+        history, (struct debt_suit_and_party_filter){.suit = suit->reference}, history->day, &debt);
+    if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
+    const bool is_paid = debt.sums.paid_on != OWED_NEVER;
+    if (is_paid) suit->paid_on = date_of_days(debt.sums.paid_on);
+    const struct identifier_list notes =
+        unsettled_loan_notes(history, suit->reference, &history->pool);
+    if (debt.effective_on.year == 0 || notes.n == 0) return GZ_OK;
+    if (is_paid) {
+        const struct date on = debt.sums.paid_on < days_since_1970_or_zero(debt.effective_on)
+                                   ? debt.effective_on
+                                   : suit->paid_on;
+        POOL_EACH(note, notes)
+            loan_event_list_add(&history->events,
+                                (struct loan_event){EVENT_SETTLED, on, .note = *note});
+    } else if ((debt.sums.total > 0 || debt.sums.lacks_late_penalty_figures) && !debt.is_sold &&
+               !is_enforcement_waived(history, suit->reference) &&
+               suit_last_event_of_kinds(history, suit->reference,
+                                        ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED)) == NULL) {
+        suit->enforce_from = loan_debt_first_enforceable_day(&debt);
+    }
+    return GZ_OK;
+}
+
+/* Sets suit->effect_due_on if the effective date of a mediated settlement (调解书) is unknown. A
+ * settlement takes effect when the last party signs for its receipt, which many courts do not
+ * report. Until that day is known, no instalment is overdue and the time limit for enforcement does
+ * not run. */
+static enum gz_err flag_missing_effective_date(const struct loan_history *history,
+                                               struct suit_in_history    *suit)
+{
+    const struct suit_decision_summary j = suit_summarise_decision(history, suit->reference);
+    const enum decision_document_kind  paper =
+        suit->part != NULL ? suit->part->document_kind : j.document_kind;
+    struct loan_debt debt;
+    if (paper != DECIDED_BY_SETTLEMENT || suit->paid_on.year != 0) return GZ_OK;
+    const enum gz_err e = loan_debt_on_day(
+        history, (struct debt_suit_and_party_filter){.suit = suit->reference}, history->day, &debt);
+    if (e == GZ_OK && debt.effective_on.year == 0 && !debt.is_all_sold &&
+        !debt.is_enforced_with_shortfall)
+        suit->effect_due_on = j.on;
+    return e == GZ_CORRUPT ? GZ_OK : e;
+}
+
+/* Returns the first day whose payments count for the suit: the filing date or, if earlier, the day
+ * after the date as of which the judgment states the amounts. */
+static int32_t first_day_payments_count_for_suit(const struct loan_history *history,
+                                                 const char                *suit)
+{
+    const int32_t filed =
+        loan_event_days_since_1970(suit_last_event_of_kinds(history, suit, ON(FILED)));
+    const struct judgment_entry *last = judgment_last_entered_operative_part(history, suit);
+    const int32_t                counted = last == NULL ? 0 : last->part->terms.counted_until;
+    return counted != 0 && counted < filed ? counted + 1 : filed;
+}
+
+struct suit_repayment_filter suit_repayment_filter_build(const struct loan_facts       *f,
+                                                         const struct loan_calc_result *a,
+                                                         const struct loan_history     *history,
+                                                         const char                    *suit)
+{
+    const struct loan_event *filed = suit_last_event_of_kinds(history, suit, ON(FILED));
+    return (struct suit_repayment_filter){
+        f, a, filed == NULL ? (struct identifier_list){0} : filed->notes,
+        first_day_payments_count_for_suit(history, suit)};
+}
+
+/* Sets the day of death or deregistration (gone_on) of each party that a status record reports as
+ * dead or deregistered. A status record that names nobody is about the borrower. */
+static void mark_dead_or_deregistered_parties(const struct loan_facts       *f,
+                                              const struct loan_calc_result *a,
+                                              struct loan_history           *history)
+{
+    for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++) {
+        if (e->kind != LOAN_KIND_STATUS || e->use != LOAN_USE_COUNTS ||
+            !(loan_entry_text_is(e, LOAN_STATUS, "死亡") ||
+              loan_entry_text_is(e, LOAN_STATUS, "注销")))
+            continue;
+        const char *key =
+            loan_history_record_party_key(history, f, &f->rows.records[e->record_index]);
+        if (key != NULL && key[0] == 0) key = loan_history_borrower_key(history);
+        POOL_EACH(party, history->parties)
+            if (party->key == key) party->gone_on = date_of_days(e->day);
+    }
+}
+
+enum gz_err judgments_add_to_history(const json_t *settings, const struct loan_facts *f,
+                                     const struct loan_calc_result *calculation,
+                                     struct loan_history           *history)
+{
+    POOL_EACH(suit, history->suits) {
+        const char *reference = suit->reference;
+        /* A suit that was never drafted in this system has no web page for entering the judgment's
+         * operative part. */
+        if (!suit_has_known_decision(history, reference) || suit->is_entered) continue;
+        suit->judgment_json =
+            json_pack("{s:o, s:O*}", "entries", judgment_entries_of_suit(f, reference), "lpr",
+                      json_object_get(settings, "lpr"));
+        if (suit->judgment_json == NULL) return GZ_MEMORY;
+        decode_judgment_entries(suit, &history->pool);
+        const struct suit_repayment_filter loan =
+            suit_repayment_filter_build(f, calculation, history, reference);
+        suit_collect_received_money(&loan, suit, &history->pool);
+        TRY(json_put(suit->judgment_json, "came_in",
+                     received_payment_list_encode(suit->received_payments)));
+        if (suit->waived_fen > 0)
+            json_object_set_new(suit->judgment_json, "remitted",
+                                json_of_money(money_of_fen(suit->waived_fen)));
+        mark_dead_or_deregistered_parties(f, calculation, history);
+        set_current_operative_part(history, suit);
+        TRY(loan_history_check_allocations(history));
+        if (suit->part != NULL) {
+            TRY(date_conflicts_resolve_days_to_pay(
+                history, suit, judgment_current_operative_part(history, reference)));
+            TRY(set_judgment_payment_dates(history, suit));
+        }
+        TRY(operative_part_compare_with_courts(history, suit));
+        TRY(flag_missing_effective_date(history, suit));
+    }
+    return GZ_OK;
+}

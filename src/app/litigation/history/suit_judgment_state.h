@@ -1,0 +1,52 @@
+/* How a suit was decided on its merits, and the operative part (判项) that staff have entered from
+ * the decision. loan_debt.h calculates what is owed under it. */
+#pragma once
+#include "app/litigation/history/staff_judgment_entries.h"
+#include "app/litigation/history/loan_history.h"
+
+struct suit_decision_summary {
+    struct date                 on; /* the decision's date; year 0 if undecided */
+    /* Whether the decision is a judgment or a court settlement; DECIDED_BY_UNKNOWN if only its
+     * effective date was reported. */
+    enum decision_document_kind document_kind;
+    bool is_decided_on_appeal; /* true if the appeal court made this decision */
+    /* True if the first-instance court decided the case again after an appeal */
+    bool is_retried;
+};
+struct suit_decision_summary suit_summarise_decision(const struct loan_history *history,
+                                                     const char                *suit);
+static inline bool suit_has_known_decision(const struct loan_history *history, const char *suit)
+{
+    return suit_summarise_decision(history, suit).on.year != 0;
+}
+
+/* Restores a decided suit's staff entries and received payments from the cached JSON in
+ * suit->judgment_json, because the debt calculation needs them. The history must already have its
+ * events and parties. */
+void judgment_restore_from_cache(struct loan_history *history, struct suit_in_history *suit);
+
+/* judgment_last_entered_operative_part returns the newest operative part that staff have entered,
+ * even if an appeal has replaced that decision. judgment_current_operative_part returns that entry
+ * only if it still applies. Both return NULL if there is none, or if its judgment or settlement has
+ * become void. */
+const struct judgment_entry *judgment_last_entered_operative_part(
+    const struct loan_history *history, const char *suit);
+const struct judgment_entry *judgment_current_operative_part(const struct loan_history *history,
+                                                             const char                *suit);
+
+/* Adds the operative part, the money received and the payment state to each decided suit. The
+ * history must already have all other events. Once a final judgment is paid, EVENT_SETTLED is added
+ * for its loan notes, even if the bank's books still show a balance. */
+enum gz_err judgments_add_to_history(const json_t *settings, const struct loan_facts *f,
+                                     const struct loan_calc_result *calculation,
+                                     struct loan_history           *history);
+/* Returns the criteria that select the loan's repayments that count for this suit: its loan notes
+ * and the first day of payment (money_received_for_suit.h). */
+struct suit_repayment_filter suit_repayment_filter_build(const struct loan_facts       *f,
+                                                         const struct loan_calc_result *a,
+                                                         const struct loan_history     *history,
+                                                         const char                    *suit);
+/* Returns the index that a received payment has in the operative part's list `recoveries`, which is
+ * sorted by the day from which each payment reduces the debt. `payment_index` is the payment's
+ * index in suit->received_payments. */
+size_t payment_index_in_recoveries(const struct suit_in_history *suit, size_t payment_index);

@@ -1,0 +1,238 @@
+#include "app/litigation/history/suit_recovered_payment.h"
+
+#include "app/litigation/history/money_received_for_suit.h"
+#include "app/litigation/history/loan_debt.h"
+#include "app/loan/repayment_allocation.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "litigation/judged/debt_calculation_steps.h"
+
+struct suit_payments_with_breakdowns {
+    struct suit_repayment_filter scope;
+    struct received_payment_list payments;
+    /* For each payment, its split into principal, interest and costs under the court's operative
+     * part. All amounts are 0 if no operative part applies. */
+    struct payment_breakdown    *breakdowns;
+};
+struct recovered_payments_builder {
+    const struct loan_facts              *facts;
+    const struct loan_calc_result        *calculation;
+    struct loan_history                  *history;
+    struct memory_pool                    scratch;
+    /* The money received, with one item for each suit in the loan's history. */
+    struct suit_payments_with_breakdowns *suits;
+    /* For each entry of the loan: the amount of the repayment that is not yet assigned to a suit,
+     * split into principal and interest as the contract says. */
+    struct payment_breakdown             *unassigned_repayments;
+};
+
+static void recovered_payments_builder_fini(struct recovered_payments_builder *x)
+{
+    pool_fini(&x->scratch);
+}
+
+/* Moves up to `amount` fen from one breakdown to the other, in the order in which a payment is
+ * applied: costs, interest, principal, and then excess. */
+static void move_fen_between_breakdowns(struct payment_breakdown *from, int64_t amount,
+                                        struct payment_breakdown *to)
+{
+    int64_t *const out[] = {&from->costs, &from->interest, &from->principal, &from->excess};
+    int64_t *const in[] = {&to->costs, &to->interest, &to->principal, &to->excess};
+    for (size_t i = 0; i < COUNT_OF(out); i++) {
+        const int64_t moved = *out[i] < amount ? *out[i] : amount;
+        *out[i] -= moved;
+        *in[i] += moved;
+        amount -= moved;
+    }
+}
+
+/* --- splitting payments under the judgment or under the contract ------------------------------ */
+
+/* Finds the next payment in the steps of a debt calculation, and returns its split into principal,
+ * interest and costs. Advances *step_index past that step. A payment made when nothing was owed has
+ * no step, and counts entirely as excess. */
+static struct payment_breakdown take_next_payment_breakdown(
+    const struct debt_calculation_steps *steps, size_t *step_index, int64_t amount)
+{
+    while (*step_index < steps->n && steps->all[*step_index].kind != DEBT_STEP_PAYMENT)
+        ++*step_index;
+    if (*step_index == steps->n) return (struct payment_breakdown){.excess = amount};
+    const struct debt_calculation_step *step = &steps->all[(*step_index)++];
+    const int64_t                       principal = step->split[OWED_PRINCIPAL];
+    const int64_t costs = step->split[OWED_COURT_FEE] + step->split[OWED_COSTS];
+    return (struct payment_breakdown){.principal = principal,
+                                      .interest = step->amount - principal - costs,
+                                      .costs = costs,
+                                      .excess = amount - step->amount};
+}
+
+static enum gz_err split_payments_by_judgment(struct recovered_payments_builder    *x,
+                                              const struct suit_in_history         *suit,
+                                              struct suit_payments_with_breakdowns *money)
+{
+    DEFER(debt_steps_fini) struct debt_calculation_steps steps = {0};
+    const size_t                                         n = money->payments.n;
+    if (n == 0) return GZ_OK;
+    struct payment_breakdown *applied = pool_alloc(&x->scratch, n * sizeof *applied);
+    money->breakdowns = pool_alloc(&x->scratch, n * sizeof *money->breakdowns);
+    if (applied == NULL || money->breakdowns == NULL) return GZ_MEMORY;
+    if (suit->part == NULL) return GZ_OK;
+    const enum gz_err e =
+        loan_debt_list_calculation_steps(x->history, suit->reference, x->history->day, &steps);
+    if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
+    for (size_t i = 0, at = 0; i < n; i++) {
+        const struct dated_sum paid = suit->part->recoveries.all[i];
+        if (paid.amount > 0 && loan_debt_deducts_payment(suit->part, paid, x->history->day))
+            applied[i] = take_next_payment_breakdown(&steps, &at, paid.amount);
+    }
+    for (size_t i = 0; i < n; i++)
+        money->breakdowns[i] = applied[payment_index_in_recoveries(suit, i)];
+    return GZ_OK;
+}
+
+static enum gz_err split_repayments_by_contract(struct recovered_payments_builder *x,
+                                                const struct loan_calc_input      *q)
+{
+    const size_t                 n = x->calculation->entries_n;
+    struct repayment_allocation *applied = pool_alloc(&x->scratch, (n + 1) * sizeof *applied);
+    int32_t                      since = INT32_MAX;
+    x->unassigned_repayments = pool_alloc(&x->scratch, (n + 1) * sizeof *x->unassigned_repayments);
+    if (applied == NULL || x->unassigned_repayments == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < x->history->suits.n; i++)
+        if (x->suits[i].scope.since_day != 0 && x->suits[i].scope.since_day < since)
+            since = x->suits[i].scope.since_day;
+    TRY(repayment_allocate_all_recorded(q, x->calculation, since, applied));
+    for (size_t i = 0; i < n; i++)
+        x->unassigned_repayments[i] = (struct payment_breakdown){.principal = applied[i].principal,
+                                                                 .interest = applied[i].interest,
+                                                                 .excess = applied[i].excess};
+    return GZ_OK;
+}
+
+/* --- assigning the payments to suits ---------------------------------------------------------- */
+
+/* Finds the money received for a suit that has no decision now. Transfers that staff entered under
+ * a judgment still count if that judgment was set aside. */
+static enum gz_err find_undecided_suit_payments(struct recovered_payments_builder    *x,
+                                                const char                           *reference,
+                                                struct suit_payments_with_breakdowns *money)
+{
+    DEFER(json_unref) json_t *entries = judgment_entries_of_suit(x->facts, reference);
+    struct suit_in_history    suit = {0};
+    if (entries == NULL) return GZ_MEMORY;
+    JSON_EACH(stored, entries) {
+        struct judgment_entry e = judgment_entry_decode(stored, &x->scratch);
+        const char **const    texts[] = {&e.record, &e.related_record, &e.party_name,
+                                         &e.payment_channel, &e.voucher_no};
+        for (size_t i = 0; i < COUNT_OF(texts); i++)
+            *texts[i] = pool_copy_string(&x->scratch, bytes_str(*texts[i]));
+        POOL_APPEND(&x->scratch, suit.entries, &e);
+    }
+    if (suit.entries.n > 0) suit_collect_received_money(&money->scope, &suit, &x->scratch);
+    money->payments = suit.received_payments;
+    return pool_check_allocations(&x->scratch);
+}
+
+/* Adds the received sum `m` to the payments that a suit has recovered. The sum is split into
+ * principal, interest and costs as `by_judgment` says. Any rest is split as in the bank's books
+ * (`by_books`). */
+static void add_recovered_payment(struct recovered_payments_builder *x, size_t suit_index,
+                                  const struct received_payment *m,
+                                  struct payment_breakdown       by_judgment,
+                                  struct payment_breakdown       by_books)
+{
+    struct memory_pool           *pool = &x->history->pool;
+    struct suit_recovered_payment r = {.on = m->on,
+                                       .is_judged = payment_breakdown_total(by_judgment) > 0,
+                                       .way = pool_copy_string(pool, bytes_str(m->channel)),
+                                       .payer = pool_copy_string(pool, bytes_str(m->payer)),
+                                       .number =
+                                           pool_copy_string(pool, bytes_str(m->transaction_no)),
+                                       .record = pool_copy_string(pool, bytes_str(m->record))};
+    move_fen_between_breakdowns(&by_judgment, m->amount, &r.parts);
+    move_fen_between_breakdowns(&by_books, m->amount - payment_breakdown_total(r.parts), &r.parts);
+    r.parts.unsplit = m->amount - payment_breakdown_total(r.parts);
+    if (m->amount > 0) POOL_APPEND(pool, x->history->suits.all[suit_index].receipts, &r);
+}
+
+/* Adds a transfer that staff entered by hand to the payments that a suit has recovered. Repayments
+ * with which the bank's books record the same money are marked as assigned. If another suit's
+ * transfer has already been matched to such a repayment, both transfers are the same money, which
+ * counts only once. */
+static void add_transfer_to_recoveries(struct recovered_payments_builder *x, size_t suit_index,
+                                       size_t payment_index)
+{
+    struct received_payment  m = x->suits[suit_index].payments.all[payment_index];
+    struct payment_breakdown booked = {0};
+    POOL_EACH(share, m.matching_repayments)
+        for (size_t i = 0; i < x->calculation->entries_n; i++)
+            if (bytes_equal_c_string(x->facts->rows.records[i].id, share->record))
+                move_fen_between_breakdowns(&x->unassigned_repayments[i], share->amount, &booked);
+    m.amount -= received_payment_booked_fen(&m) - payment_breakdown_total(booked);
+    add_recovered_payment(x, suit_index, &m, x->suits[suit_index].breakdowns[payment_index],
+                          booked);
+}
+
+/* Returns how a repayment is split into principal, interest and costs by the newest operative part
+ * that covers the repayment. */
+static struct payment_breakdown find_breakdown_under_judgment(
+    const struct recovered_payments_builder *x, const char *record)
+{
+    for (size_t suit = x->history->suits.n; suit-- > 0;) {
+        const struct suit_payments_with_breakdowns *money = &x->suits[suit];
+        for (size_t i = 0; i < money->payments.n; i++)
+            if (strcmp(money->payments.all[i].record, record) == 0 &&
+                payment_breakdown_total(money->breakdowns[i]) > 0)
+                return money->breakdowns[i];
+    }
+    return (struct payment_breakdown){0};
+}
+
+static void assign_repayment_to_suit(struct recovered_payments_builder *x,
+                                     const struct loan_entry           *e)
+{
+    size_t  newest = SIZE_MAX;
+    /* Starting at day 1 excludes suits that were never filed, because their `since_day` is 0. */
+    int32_t since = 1;
+    for (size_t i = 0; i < x->history->suits.n; i++) {
+        const struct suit_repayment_filter *scope = &x->suits[i].scope;
+        if (scope->since_day < since || fen_repaid_on_suit_notes(scope, e) == 0) continue;
+        newest = i;
+        since = scope->since_day;
+    }
+    if (newest == SIZE_MAX) return;
+    struct received_payment m = received_payment_from_repayment(
+        &x->suits[newest].scope, e, &x->history->suits.all[newest], &x->scratch);
+    m.amount = payment_breakdown_total(x->unassigned_repayments[e->record_index]);
+    add_recovered_payment(x, newest, &m, find_breakdown_under_judgment(x, m.record),
+                          x->unassigned_repayments[e->record_index]);
+}
+
+enum gz_err add_recovered_payments_to_history(const struct loan_facts       *f,
+                                              const struct loan_calc_input  *input,
+                                              const struct loan_calc_result *calculation,
+                                              struct loan_history           *history)
+{
+    DEFER(recovered_payments_builder_fini)
+    struct recovered_payments_builder x = {f, calculation, .history = history};
+    if (history->suits.n == 0) return GZ_OK;
+    x.suits = pool_alloc(&x.scratch, history->suits.n * sizeof *x.suits);
+    if (x.suits == NULL) return GZ_MEMORY;
+    POOL_EACH(suit, history->suits) {
+        struct suit_payments_with_breakdowns *money = &x.suits[suit - history->suits.all];
+        money->scope = suit_repayment_filter_build(f, calculation, history, suit->reference);
+        money->payments = suit->received_payments;
+        if (suit->judgment_json == NULL)
+            TRY(find_undecided_suit_payments(&x, suit->reference, money));
+        TRY(split_payments_by_judgment(&x, suit, money));
+    }
+    TRY(split_repayments_by_contract(&x, input));
+    for (size_t suit = 0; suit < history->suits.n; suit++)
+        for (size_t i = 0; i < x.suits[suit].payments.n; i++)
+            if (x.suits[suit].payments.all[i].is_staff_entered_transfer)
+                add_transfer_to_recoveries(&x, suit, i);
+    for (size_t i = 0; i < calculation->entries_n; i++)
+        if (payment_breakdown_total(x.unassigned_repayments[i]) > 0)
+            assign_repayment_to_suit(&x, &calculation->entries[i]);
+    return pool_check_allocations(&x.scratch);
+}

@@ -1,0 +1,42 @@
+/* The money that a suit has recovered. Each payment is assigned to exactly one suit, and is split
+ * into principal, interest and costs in the same way as when the debt is calculated: by the
+ * operative part (loan_debt.h), or else by the contract (repayment_allocation.h). Amounts are in
+ * fen. */
+#pragma once
+#include "app/loan/loan_claim_calculation.h"
+
+/* A received sum, split by what it paid for. The parts add up to the amount received. */
+struct payment_breakdown {
+    int64_t principal;
+    int64_t interest; /* includes penalty, compound and delay interest, and liquidated damages */
+    int64_t costs;    /* includes the court fee */
+    int64_t excess;   /* paid beyond the debt */
+    /* Money that cannot be split, because neither the bank's books nor an operative part covers
+     * it. */
+    int64_t unsplit;
+};
+struct suit_recovered_payment {
+    struct date              on;
+    struct payment_breakdown parts;
+    /* True if the court's operative part, not the contract, determined the split. */
+    bool                     is_judged;
+    const char              *way, *payer, *number /* the transaction number */, *record;
+};
+struct suit_recovered_payments {
+    struct suit_recovered_payment *all;
+    size_t                         n;
+};
+static inline int64_t payment_breakdown_total(struct payment_breakdown p)
+{
+    return p.principal + p.interest + p.costs + p.excess + p.unsplit;
+}
+
+struct loan_history;
+/* Adds the money received to each suit in the loan's history, whether decided or not. Call this
+ * after judgments_add_to_history. A repayment counts for the newest suit that claimed its loan note
+ * on that day. If staff have entered a payment that the bank's books show too, it counts on the
+ * entered day, as it does in the debt's calculation. */
+enum gz_err add_recovered_payments_to_history(const struct loan_facts       *f,
+                                              const struct loan_calc_input  *input,
+                                              const struct loan_calc_result *calculation,
+                                              struct loan_history           *history);

@@ -1,0 +1,244 @@
+#include "app/litigation/judged/enter_judgment_details.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "app/litigation/history/court_sent_operative_part.h"
+#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/judged/parse_operative_part_form.h"
+#include "base/refusal.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "store/evidence/audit.h"
+
+#define CHANGED_MEANWHILE "本项已被他人登记、更正或撤销：请刷新页面"
+
+/* --- storing a case.judgment record with its audit entry -------------------------------------- */
+
+struct judgment_record_and_audit_labels {
+    const char                          *event, *title, *audit_action;
+    const struct judgment_entry_request *request;
+};
+
+static enum gz_err audit_judgment_record(void *labels, const char *record)
+{
+    const struct judgment_record_and_audit_labels *s = labels;
+    const struct judgment_entry_request           *x = s->request;
+    char                                           detail[SUIT_REFERENCE_MAX + ENTRY_ID_SIZE + 2];
+    (void)snprintf(detail, sizeof detail, "%s %s", x->suit.reference, record);
+    return audit_add(x->by.db, &(struct audit){.at_ms = time_to_ms(x->by.now),
+                                               .action = bytes_str(s->audit_action),
+                                               .matter = bytes_str(x->suit.history->id),
+                                               .who = bytes_str(x->by.who->name),
+                                               .detail = bytes_str(detail)});
+}
+
+static enum gz_err store_judgment_record(struct judgment_entry_request *x, const json_t *entry,
+                                         struct judgment_record_and_audit_labels labels)
+{
+    DEFER(json_unref) json_t *fields = judgment_entry_to_record_fields(entry);
+    if (json_object_update_new(fields, json_pack("{s:s, s:s, s:s}", "event", labels.event, "title",
+                                                 labels.title, "suit", x->suit.reference)) != 0)
+        return GZ_MEMORY;
+    /* Code that reads a loan's records does not see their attached files. So the field "proof" is
+     * set to 有 (yes) to show that a scan is attached. */
+    if (x->scan.n > 0) json_object_set_new(fields, "proof", json_string("有"));
+    labels.request = x;
+    const struct manual_loan_record a = {.loan_id = x->loan_id,
+                                         .kind = JUDGMENT_KIND,
+                                         .fields = fields,
+                                         .files = {x->scan},
+                                         .on_record = audit_judgment_record,
+                                         .ctx = &labels};
+    return enter_loan_record(&x->by, &a, x->record, x->why);
+}
+
+/* --- entering a decision's operative part ----------------------------------------------------- */
+
+static enum gz_err store_operative_part_record(struct judgment_entry_request *x, json_t *entry)
+{
+    const struct judgment_debt_summary *debt = x->suit.debt;
+    const struct judgment_entry        *old =
+        judgment_current_operative_part(x->suit.history, x->suit.reference);
+    json_object_set_new(
+        entry, "instance",
+        json_string(court_instance_labels[debt->is_decided_on_appeal ? DECIDED_IN_SECOND_INSTANCE
+                                                                     : DECIDED_IN_FIRST_INSTANCE]));
+    json_object_set_new(entry, "day", json_of_date(debt->decided_on));
+    json_object_set_new(entry, "operative", json_string(court_operative_part_digest(debt->suit)));
+    json_object_del(entry, "about");
+    if (old != NULL) json_object_set_new(entry, "about", json_string(old->record));
+    return store_judgment_record(
+        x, entry,
+        old == NULL
+            ? (struct judgment_record_and_audit_labels){"part", "登记判项", "judgment_entered", x}
+            : (struct judgment_record_and_audit_labels){"part", "更正判项", "judgment_corrected",
+                                                        x});
+}
+
+static enum gz_err validate_and_store_operative_part(struct judgment_entry_request *x,
+                                                     enum decision_document_kind    document_kind,
+                                                     const json_t                  *form)
+{
+    DEFER(json_unref) json_t    *entry = json_object();
+    const struct judgment_entry *old =
+        judgment_current_operative_part(x->suit.history, x->suit.reference);
+    if (!json_member_is(form, "replaces", old == NULL ? "" : old->record))
+        return refuse(x->why, GZ_CONFLICT, CHANGED_MEANWHILE);
+    if (json_object_get(form, "operative") != NULL &&
+        !json_member_is(form, "operative", court_operative_part_digest(x->suit.debt->suit)))
+        return refuse(x->why, GZ_CONFLICT, "法院的判项在页面打开后有变更：请刷新页面，重新核对");
+    TRY(parse_operative_part_form(&x->suit, document_kind, form, entry, x->why));
+    return store_operative_part_record(x, entry);
+}
+
+enum gz_err enter_judgment(struct judgment_entry_request *x)
+{
+    return validate_and_store_operative_part(x, DECIDED_BY_JUDGMENT, x->form);
+}
+
+enum gz_err enter_court_settlement(struct judgment_entry_request *x)
+{
+    return validate_and_store_operative_part(x, DECIDED_BY_SETTLEMENT, x->form);
+}
+
+/* Returns whether a judgment's operative part is still to be entered and the court has sent none as
+ * data. Only then may staff use the shortcuts "granted in full" and "upheld on appeal". */
+static bool may_enter_judgment_without_form(const struct decided_suit_context *s)
+{
+    return s->debt->operative_part == NULL &&
+           court_operative_part_to_prefill(s->debt->suit) == NULL &&
+           suit_summarise_decision(s->history, s->reference).document_kind == DECIDED_BY_JUDGMENT;
+}
+
+bool may_enter_judgment_granting_full_claim(const struct decided_suit_context *s)
+{
+    const struct filed_claim *asked = &s->debt->claim;
+    return may_enter_judgment_without_form(s) &&
+           judgment_last_entered_operative_part(s->history, s->reference) == NULL &&
+           asked->penalty_rate[0] != 0 && !asked->has_unread_amendment &&
+           asked->interest_until.year != 0;
+}
+
+bool may_enter_judgment_upheld_on_appeal(const struct decided_suit_context *s)
+{
+    return may_enter_judgment_without_form(s) &&
+           judgment_last_entered_operative_part(s->history, s->reference) != NULL &&
+           s->debt->is_decided_on_appeal;
+}
+
+enum gz_err enter_judgment_granting_full_claim(struct judgment_entry_request *x)
+{
+    DEFER(json_unref)
+    json_t *form = judgment_form_fields_json(judgment_form_define_judgment, &x->suit);
+    DEFER(json_unref) json_t *answers = json_object();
+    if (!may_enter_judgment_granting_full_claim(&x->suit))
+        return refuse(x->why, GZ_CONFLICT, "当前不能按全部支持登记：请刷新页面，对照文书逐项登记");
+    JSON_EACH(field, form)
+        json_object_set(answers, json_member_str(field, "key"), json_object_get(field, "known"));
+    return validate_and_store_operative_part(x, DECIDED_BY_JUDGMENT, answers);
+}
+
+enum gz_err enter_judgment_upheld_on_appeal(struct judgment_entry_request *x)
+{
+    if (!may_enter_judgment_upheld_on_appeal(&x->suit))
+        return refuse(x->why, GZ_CONFLICT, "暂无待登记的二审判决：请刷新页面");
+    DEFER(json_unref)
+    json_t *entry = json_deep_copy(
+        judgment_last_entered_operative_part(x->suit.history, x->suit.reference)->stored);
+    json_object_set_new(entry, "reason", json_string("驳回上诉，维持原判"));
+    return store_operative_part_record(x, entry);
+}
+
+/* --- entering money received ------------------------------------------------------------------ */
+
+/* Reads the submitted form into *entry, which is a new reference even on failure. */
+static enum gz_err read_judgment_entry_form(const struct judgment_entry_request *x,
+                                            judgment_form_builder *build_form, json_t **entry)
+{
+    *entry = json_object();
+    TRY(judgment_form_read(build_form, &x->suit, x->form, *entry, x->why));
+    json_object_set(*entry, "party.name", json_object_get(*entry, "party"));
+    json_object_set(*entry, "day", json_object_get(*entry, "on"));
+    return GZ_OK;
+}
+
+static bool is_duplicate_judgment_entry(const struct decided_suit_context *s,
+                                        enum judgment_entry_kind           kind,
+                                        const struct judgment_entry       *e)
+{
+    POOL_EACH(other, s->debt->suit->entries)
+        if (judgment_entry_is_in_force(other, kind) &&
+            days_since_1970_or_zero(other->on) == days_since_1970_or_zero(e->on) &&
+            other->amount == e->amount && strcmp(other->voucher_no, e->voucher_no) == 0 &&
+            strcmp(other->party_name, e->party_name) == 0 &&
+            strcmp(other->asset_lead, e->asset_lead) == 0)
+            return true;
+    return false;
+}
+
+enum gz_err enter_received_enforcement_money(struct judgment_entry_request *x)
+{
+    DEFER(json_unref) json_t *entry = NULL;
+    const struct loan_event  *filed =
+        suit_last_event_of_kinds(x->suit.history, x->suit.reference, ON(FILED));
+    TRY(read_judgment_entry_form(x, judgment_form_define_money_received, &entry));
+    const struct judgment_entry e = judgment_entry_decode(entry, NULL);
+    if (days_since_1970_or_zero(e.on) < loan_event_days_since_1970(filed))
+        return refuse(x->why, GZ_MALFORMED, "“到账日”早于法院收件日：请对照证明材料核对日期");
+    const int32_t seized = days_since_1970_or_zero(e.seized_on);
+    if (seized != 0 &&
+        (seized < loan_event_days_since_1970(filed) || seized > days_since_1970_or_zero(e.on)))
+        return refuse(x->why, GZ_MALFORMED,
+                      "“划拨或成交裁定日”须在法院收件日与到账日之间：请对照裁定核对日期");
+    if (e.amount == 0) return refuse(x->why, GZ_MALFORMED, "“金额”为 0：请填写到账金额");
+    if (is_duplicate_judgment_entry(&x->suit, ENTRY_IS_MONEY_RECEIVED, &e))
+        return refuse(x->why, GZ_CONFLICT,
+                      "该日已登记一笔相同的款项：确为另一笔的，请填写其核心交易流水号");
+    return store_judgment_record(
+        x, entry,
+        (struct judgment_record_and_audit_labels){"transfer", "登记执行款", "transfer_entered", x});
+}
+
+enum gz_err mark_repayment_not_duplicate(struct judgment_entry_request *x)
+{
+    POOL_EACH(m, x->suit.debt->received)
+        POOL_EACH(booked, m->matching_repayments) {
+            if (!json_member_is(x->form, "record", booked->record)) continue;
+            DEFER(json_unref)
+            json_t *entry = json_pack("{s:s}", "about", booked->record);
+            return store_judgment_record(x, entry,
+                                         (struct judgment_record_and_audit_labels){
+                                             "apart", "还款不是执行款", "repayment_set_apart", x});
+        }
+    return refuse(x->why, GZ_CONFLICT, "该笔还款未计入执行款：请刷新页面");
+}
+
+/* --- entering tips on a debtor's assets, and revoking earlier entries ------------------------- */
+
+enum gz_err enter_tip_on_debtor_assets(struct judgment_entry_request *x)
+{
+    DEFER(json_unref) json_t *entry = NULL;
+    TRY(read_judgment_entry_form(x, judgment_form_define_asset_lead, &entry));
+    const struct judgment_entry e = judgment_entry_decode(entry, NULL);
+    if (is_duplicate_judgment_entry(&x->suit, ENTRY_IS_ASSET_LEAD, &e))
+        return refuse(x->why, GZ_CONFLICT, "该线索已登记");
+    return store_judgment_record(
+        x, entry,
+        (struct judgment_record_and_audit_labels){"lead", "登记财产线索", "lead_entered", x});
+}
+
+enum gz_err revoke_judgment_entry(struct judgment_entry_request *x)
+{
+    DEFER(json_unref) json_t *entry = NULL;
+    TRY(read_judgment_entry_form(x, judgment_form_define_reason_field, &entry));
+    POOL_EACH(old, x->suit.debt->suit->entries) {
+        if (!json_member_is(x->form, "record", old->record)) continue;
+        if (!old->is_in_force) return refuse(x->why, GZ_CONFLICT, CHANGED_MEANWHILE);
+        json_object_set_new(entry, "about", json_string(old->record));
+        return store_judgment_record(x, entry,
+                                     (struct judgment_record_and_audit_labels){
+                                         "taken_back", "撤销登记", "judged_entry_taken_back", x});
+    }
+    return refuse(x->why, GZ_MALFORMED, "本案未登记过该条记录：请刷新页面");
+}

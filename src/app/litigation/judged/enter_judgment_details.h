@@ -1,0 +1,41 @@
+/* Lets staff enter details of a decided suit that the court's docket lacks (docs/dev/claims.md).
+ * Each function atomically stores a case.judgment record and an audit log entry. The caller must
+ * then trigger the record's publication on the chain.
+ *
+ * On refusal, *why has a message. GZ_MALFORMED: a field is invalid. GZ_CONFLICT: the action is not
+ * possible in the suit's current state. For other errors see enter_record_by_hand.h. */
+#pragma once
+#include "app/evidence/enter_record_by_hand.h"
+#include "app/litigation/judged/judgment_forms.h"
+
+struct judgment_entry_request {
+    struct manual_record_context by;
+    struct decided_suit_context  suit;
+    int64_t                      loan_id;
+    const json_t                *form; /* the submitted form (judgment_forms.h) */
+    struct bytes                 scan; /* the scanned proof; empty if there is none */
+    struct buf                  *why;
+    char record[ENTRY_ID_SIZE + 1]; /* output: the new record's evidence number */
+};
+
+/* Records the operative part of a judgment. To replace an earlier entry, the form's field
+ * "replaces" names its record and "reason" says why. The optional field "operative" holds the
+ * digest that the court's machine-readable version had when the form was opened, to detect a change
+ * since. */
+enum gz_err enter_judgment(struct judgment_entry_request *x);
+enum gz_err enter_court_settlement(struct judgment_entry_request *x);
+/* These two functions enter a judgment without a form. The first is for a court that granted the
+ * whole claim, the second for an appeal court that upheld the first judgment. */
+enum gz_err enter_judgment_granting_full_claim(struct judgment_entry_request *x);
+enum gz_err enter_judgment_upheld_on_appeal(struct judgment_entry_request *x);
+bool        may_enter_judgment_granting_full_claim(const struct decided_suit_context *s);
+bool        may_enter_judgment_upheld_on_appeal(const struct decided_suit_context *s);
+
+enum gz_err enter_received_enforcement_money(struct judgment_entry_request *x);
+/* Records that a repayment in the bank's books is not the same money as any transfer that staff
+ * have entered. The form's field "record" is the repayment's evidence number. */
+enum gz_err mark_repayment_not_duplicate(struct judgment_entry_request *x);
+enum gz_err enter_tip_on_debtor_assets(struct judgment_entry_request *x);
+/* Revokes an entry about a decided suit. The form's field "record" is the entry's evidence number,
+ * and "reason" says why. */
+enum gz_err revoke_judgment_entry(struct judgment_entry_request *x);

@@ -1,0 +1,144 @@
+#include "app/litigation/judged/judgment_debt_summary.h"
+
+#include <string.h>
+
+#include "app/litigation/judged/enforcement_requests.h"
+#include "app/litigation/judged/repayment_plan_to_settlement.h"
+
+void judgment_debt_summary_fini(struct judgment_debt_summary *d)
+{
+    json_decref(d->orders);
+    pool_fini(&d->pool);
+    *d = (struct judgment_debt_summary){0};
+}
+
+bool court_reduced_party_liability(const struct filed_claim  *claim,
+                                   const struct liable_party *awarded)
+{
+    struct sued_party sued = {0};
+    struct money      max;
+    POOL_EACH(one, claim->liable)
+        if (strcmp(one->key, awarded->key) == 0) sued = *one;
+    const bool has_max = sued.max_liability != NULL &&
+                         money_decode(bytes_str(sued.max_liability), &max) == GZ_OK &&
+                         money_fen(max) != 0;
+    const bool is_whole =
+        awarded->liability == sued.liability || awarded->liability >= LIABLE_JOINT;
+    return !is_whole || (awarded->limit > 0 && (!has_max || awarded->limit < money_fen(max)));
+}
+
+static enum gz_err add_liable_parties(const struct loan_history    *history,
+                                      struct judgment_debt_summary *d)
+{
+    POOL_EACH(given, d->operative_part->liable) {
+        const struct party_in_history *party = loan_history_party_by_key(history, given->key);
+        struct loan_debt               own;
+        TRY(loan_debt_on_day(history,
+                             (struct debt_suit_and_party_filter){d->suit->reference, given->key},
+                             d->day, &own));
+        const struct judgment_debtor one = {
+            .judged = *given,
+            .name = party->label,
+            .is_less_than_claimed = court_reduced_party_liability(&d->claim, given),
+            .has_used_part_of_cap = own.liability_cap_left < own.liability_cap,
+            .limit_left = own.liability_cap_left,
+            .ceased_on = party->gone_on,
+            .bankrupt_on = own.bankrupt_on};
+        POOL_APPEND(&d->pool, d->liable, &one);
+    }
+    return pool_check_allocations(&d->pool);
+}
+
+static bool is_awarded_rate_below_claimed(const char *claimed_rate, int64_t fixed,
+                                          struct judgment_rate awarded)
+{
+    int64_t rate = 0;
+    return awarded.term != LPR_NONE ||
+           (rate_parse_percent(bytes_str(claimed_rate), &rate) == GZ_OK &&
+            fixed + awarded.fixed_rate < rate);
+}
+
+/* Returns whether the court awarded less future interest than the bank claimed. Rates are compared
+ * numerically, because a judgment may state the contract's own rate as a number. */
+bool court_awarded_less_future_interest(const struct filed_claim    *claim,
+                                        const struct operative_part *p)
+{
+    const struct judgment_debt_terms *t = &p->terms;
+    if (p->interest_end != UNTIL_PAID) return true;
+    if (p->interest_rule != CONTINUING_AT_NAMED_RATE)
+        return p->interest_rule != CONTINUING_AT_CONTRACT_RATE;
+    return claim->penalty_rate[0] == 0 ||
+           is_awarded_rate_below_claimed(claim->penalty_rate, t->rate, t->floating) ||
+           (claim->sums.interest > 0 && claim->compound_rate[0] != 0 &&
+            is_awarded_rate_below_claimed(claim->compound_rate, t->compound_rate,
+                                          t->compound_floating));
+}
+
+/* Returns whether the court awarded less than the bank claimed. Past interest is compared only as
+ * part of the total, because courts often award ordinary, penalty and compound interest in one
+ * sum. */
+static bool awards_less_than_claimed(const struct judgment_debt_summary *d)
+{
+    const struct operative_part *p = d->operative_part;
+    POOL_EACH(one, d->liable)
+        if (one->is_less_than_claimed) return true;
+    return claimed_minus_awarded_fen(d) > 0 || p->sums.principal < d->claim.sums.principal ||
+           p->sums.costs < d->claim.sums.costs || court_awarded_less_future_interest(&d->claim, p);
+}
+
+static enum gz_err set_debt_from_operative_part(const struct loan_history    *history,
+                                                const struct operative_part  *part,
+                                                struct judgment_debt_summary *d)
+{
+    const struct judgment_debt *s = &d->calculated.sums;
+    d->operative_part = part;
+    d->decision_kind = part->document_kind;
+    d->is_estimate = d->calculated.is_estimate;
+    d->interest_stopped_on = d->calculated.bankrupt_on;
+    d->owed = (struct judgment_debt_amounts){
+        .principal = s->balances[OWED_PRINCIPAL],
+        .interest = s->balances[OWED_INTEREST] + s->balances[OWED_PENALTY],
+        .damages = s->balances[OWED_DAMAGES] + s->balances[OWED_LATE_PENALTY],
+        .costs = s->balances[OWED_COSTS] + s->balances[OWED_COURT_FEE],
+        .delay_interest = s->balances[OWED_DELAY_INTEREST],
+        .total = s->total,
+        .daily_increase = s->daily_increase,
+        .overdue = s->overdue,
+        .overpaid = s->overpaid};
+    TRY(add_liable_parties(history, d));
+    d->is_less_than_claimed = awards_less_than_claimed(d);
+    return enforcement_requests_write_sentences(d);
+}
+
+enum gz_err judgment_debt_summary_read(const struct litigation_context *l, struct loaded_suit *s,
+                                       const struct loan_history *history, struct date day,
+                                       struct judgment_debt_summary *out)
+{
+    const struct suit_decision_summary j = suit_summarise_decision(history, s->row->reference);
+    const struct judgment_entry       *entry =
+        judgment_current_operative_part(history, s->row->reference);
+    if (j.on.year == 0) return GZ_MISSING;
+    *out = (struct judgment_debt_summary){
+        .suit = loan_history_suit_by_reference(history, s->row->reference),
+        .day = day,
+        .decided_on = j.on,
+        .decision_kind =
+            j.document_kind == DECIDED_BY_UNKNOWN ? DECIDED_BY_JUDGMENT : j.document_kind,
+        .is_decided_on_appeal = j.is_decided_on_appeal};
+    TRY(filed_claim_read(l, s, history, &out->pool, &out->claim));
+    TRY(loan_debt_on_day(history, (struct debt_suit_and_party_filter){.suit = s->row->reference},
+                         day, &out->calculated));
+    out->is_paid = out->calculated.sums.paid_on != OWED_NEVER;
+    if (out->calculated.pay_by.year != 0)
+        out->enforce_from = loan_debt_first_enforceable_day(&out->calculated);
+    out->received.all = out->suit->received_payments.all;
+    POOL_EACH(m, out->suit->received_payments) {
+        if (days_since_1970_or_zero(m->on) > days_since_1970_or_zero(day)) break;
+        out->recovered += m->amount;
+        out->received.n++;
+    }
+    if (entry != NULL) return set_debt_from_operative_part(history, entry->part, out);
+    const bool may_be_agreed = j.document_kind != DECIDED_BY_JUDGMENT || j.is_decided_on_appeal;
+    return may_be_agreed ? settlement_terms_from_repayment_plan(l, s->row->matter_id, history, out)
+                         : GZ_OK;
+}

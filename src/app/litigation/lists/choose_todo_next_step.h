@@ -1,0 +1,33 @@
+/* Chooses the next step (todo_next_step.h) for a deadline row, depending on how far the bank's work
+ * has progressed. */
+#pragma once
+#include "app/litigation/lists/todo_list.h"
+
+/* A deadline row with the context needed to choose its next step. */
+struct deadline_todo_context {
+    const struct loan_deadlines_view *loan;
+    const struct deadline            *row;
+    /* The row's suit, or else the loan's newest suit. NULL: there is none. */
+    struct suit_todo_state           *suit_state;
+    /* True if the loan has a suit that the deadline can link to: the suit that the deadline names,
+     * or the newest suit if it names none. */
+    bool                              has_suit_page;
+    /* If the deadline is a hearing: that hearing, and the attendee's clashing hearing or NULL. */
+    const struct hearing             *hearing, *clash;
+    struct todo_item                  todo;
+};
+
+/* Returns the next step for a deadline's to-do item, r->todo. Side effects:
+ * - the suit's tasks that the item covers are marked as shown, and get the deadline's date;
+ * - the item becomes the viewer's own if the viewer must review the work;
+ * - an item about a court fee gets the fee's amount. */
+const struct todo_next_step *choose_next_step_for_deadline_todo(struct todo_list             *l,
+                                                                struct deadline_todo_context *r);
+/* Returns the next step for a suit whose loan's records have changed. If a motion to amend or
+ * withdraw is under way, the step is to finish it, and that motion gets no to-do item of its own.
+ * next_step_for_docket_task does the same for tasks that follow from the court's docket. */
+const struct todo_next_step *next_step_for_changed_loan_records(struct suit_todo_state *w);
+const struct todo_next_step *next_step_for_docket_task(struct deadline_todo_context *r);
+/* Sets the to-do item's amount to the expected refund of the suit's court fee, and returns that
+ * refund in fen: 0 if there is none, and -1 if its amount is unknown. */
+int64_t                      todo_set_fee_refund_amount(struct deadline_todo_context *r);

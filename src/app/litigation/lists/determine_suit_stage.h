@@ -1,0 +1,38 @@
+/* Determines the stage of one of the bank's suits, from 起草 (drafting) to 已结清 (paid off). */
+#pragma once
+#include "app/docket_decoding.h"
+#include "app/litigation/lists/suit_court_status.h"
+#include "app/litigation/history/loan_history.h"
+#include "store/litigation/suit_table.h"
+
+/* Determines the suit's stage on `day`, from the loan's history as of that day. For a suit that is
+ * known only from manual entries, pass an `s` with the id 0. Sets only out->stage and
+ * out->detail. */
+enum gz_err suit_stage_read(struct loaded_suit *s, const char *reference,
+                            const struct loan_history *h, struct date day, struct case_status *out);
+/* Determines a stored suit's stage on `day`, and writes it to the JSON field "progress" of
+ * `page`. */
+enum gz_err suit_stage_add_to_json(struct loaded_suit *s, const struct loan_history *h,
+                                   struct date day, json_t *page);
+
+/* Gathers what the loan's history says about the suit's stage on `day`, as input for
+ * suit_stage_from_facts. Leaves out->draft_state unset. Lists cache these facts separately from the
+ * suit's filings, because the two change at different times. */
+enum gz_err suit_stage_gather_facts(const struct loan_history *h, const char *reference,
+                                    struct date day, struct case_status_known_to_bank *out);
+/* What the bank knows about a suit's stage from its own filings, before the court's docket shows
+ * it. */
+struct filing_progress_flags {
+    bool is_abandoned, is_supplement_sent;
+};
+struct filing_progress_flags filing_progress_flags_of(const struct suit_status *status);
+
+struct case_status suit_stage_from_facts(struct case_status_known_to_bank facts,
+                                         enum suit_draft_state            draft,
+                                         struct filing_progress_flags filing, struct date day);
+
+/* Returns {party's key: date of service, or "" if unserved} for the current defendants, as a new
+ * reference. */
+json_t *defendant_service_dates_json(const struct loan_history *h, const char *suit_reference);
+/* Whether the suit is undecided, and its complaint has not been served on every defendant. */
+bool    suit_awaits_service_on_defendants(const struct loan_history *h, const char *reference);

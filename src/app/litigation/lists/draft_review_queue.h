@@ -1,0 +1,72 @@
+/* The queue of drafts that await a reviewer. It decides which drafts need close review: the unusual
+ * ones, and a sample of the rest.
+ *
+ * The drafts that have arrived since the reviewer last read the queue form one batch. The
+ * sample of a batch is its largest claim plus a random tenth of its ordinary drafts. Each
+ * reviewer's batches and opened drafts are kept only in memory. After a restart, all waiting drafts
+ * form one new batch and none counts as opened. */
+#pragma once
+#include "app/litigation/lists/suit_list_cache.h"
+#include "app/litigation/litigation_context.h"
+#include "app/litigation/suit/lazy_loaded_suit.h"
+#include "app/litigation/screening_results.h"
+#include "store/people/user_account.h"
+
+enum {
+    REVIEW_ONE_IN = 10,
+    REVIEW_LISTED_MAX = 200, /* rows listed per group, and drafts approved at once */
+};
+
+/* The reasons why a draft needs close review. Stored overviews contain these bit numbers. */
+#define REVIEW_MARKS(X)                                                                            \
+    X(0, AGAIN, "again")                                                                           \
+    X(1, OWN_TEXT, "own_text")                                                                     \
+    X(2, MENDED, "mended")                                                                         \
+    X(3, REASON, "reason")                                                                         \
+    X(4, NOTICE, "notice")                                                                         \
+    X(5, GREATEST, "greatest")                                                                     \
+    X(6, CHANCE, "chance")
+
+enum close_review_reason {
+#define REVIEW_MARK_ENUM(bit, constant, name) REVIEW_##constant = 1 << (bit),
+    REVIEW_MARKS(REVIEW_MARK_ENUM)
+#undef REVIEW_MARK_ENUM
+};
+
+/* Sets *out to the reasons (bits of enum close_review_reason) why the draft needs close review,
+ * apart from random sampling. `findings` must hold all screening results for the loan and for the
+ * draft's documents. */
+enum gz_err find_close_review_reasons(struct loaded_suit             *s,
+                                      const struct screening_results *findings, unsigned *out);
+
+struct review_queue;
+/* Creates an empty review queue, which borrows the suit list cache. */
+enum gz_err review_queue_new(struct suit_list_cache *suit_cache, struct review_queue **out);
+void        review_queue_free(struct review_queue **q); /* Frees the queue. Use with DEFER. */
+
+/* Returns a counter that changes whenever a reviewer's list may have changed, except by a change of
+ * date. Thread-safe. */
+enum gz_err review_queue_version(struct review_queue *q, uint64_t *out);
+
+/* The reviewer for whom the functions below act. Each function is thread-safe, and first adds newly
+ * arrived drafts to this reviewer's queue. */
+struct review_queue_viewer {
+    struct review_queue             *queue;
+    const struct account            *who;
+    const struct permission_request *permit;
+};
+/* Appends the reviewer's queue as JSON (ReviewQueue in data/api/pages/bank/reviews.json). */
+enum gz_err review_queue_list(const struct review_queue_viewer *r, struct date today,
+                              size_t group_max, struct buf *out);
+/* Notes that the reviewer has opened the documents of this version of the draft. GZ_CONFLICT: that
+ * version is not in the reviewer's queue. */
+enum gz_err review_queue_mark_opened(const struct review_queue_viewer *r, const struct suit *s,
+                                     struct buf *why);
+
+enum draft_approval_method { REVIEW_SINGLY, REVIEW_TOGETHER };
+/* Checks that the reviewer may approve the draft suit; otherwise returns GZ_CONFLICT with *why. To
+ * approve one draft, he must have opened its documents. To approve in bulk, neither this draft nor
+ * any waiting draft that arrived in the same or an earlier batch may need close review. */
+enum gz_err review_queue_check_approval(const struct review_queue_viewer *r, struct bytes reference,
+                                        uint64_t version, enum draft_approval_method method,
+                                        struct buf *why);

@@ -1,7 +1,0 @@
-/* Converts stored timestamps to the dates that lists show. */
-#pragma once
-#include "base/date.h"
-#include "base/money.h"
-
-/* Returns the date in Beijing of the Unix time s. For s <= 0 it returns no date (year 0). */
-struct date list_date_of_unix_time(int64_t s);

@@ -1,0 +1,491 @@
+#include "app/litigation/lists/loan_screening_job.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/litigation/lists/loan_and_suit_overviews.h"
+#include "app/litigation/draft/screen_loan_for_suit.h"
+#include "app/litigation/history/loan_history_json.h"
+#include "app/litigation/history/loan_debt.h"
+#include "app/litigation/history/flag_payments_to_verify.h"
+#include "app/litigation/settings/suit_settings.h"
+#include "app/litigation/settlement/settlement_refresh.h"
+#include "app/loan/join_matters.h"
+#include "app/loan/opened_rows.h"
+#include "app/loan/party_named_in_record.h"
+#include "app/record/loan_text_encryption.h"
+#include "base/beijing.h"
+#include "base/wiped_buf.h"
+#include "host/alarm.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+#include "host/json_text.h"
+#include "store/evidence/matter.h"
+#include "store/litigation/loan_history_cache.h"
+#include "store/litigation/loan_change_feed.h"
+#include "store/litigation/pre_suit_screening_queue.h"
+#include "store/litigation/newest_loan_record.h"
+#include "store/litigation/completeness_marker_schedule.h"
+
+enum {
+    BATCH_LOANS = 100,
+    SCREENING_BATCH_MS = 100, /* a batch is short, so that new records need not wait long */
+    FEED_BATCH_RECORDS = 5000,
+    /* The shortest delay before a loan is screened again while its records await the courts'
+     * cosignatures. Cosigning usually takes less time than this. */
+    WAIT_LEAST_MS = 200,
+    WAIT_MOST_MS = 30 * 1000,
+    /* The most days between two screenings of a loan. A limit is needed because a new year's
+     * holiday calendar may move a due date. */
+    UNSEEN_DAYS_MAX = 31,
+};
+
+/* --- scheduling loans for screening ----------------------------------------------------------- */
+
+static uint64_t hash_of_json(const json_t *value)
+{
+    char             *text = json_dumps(value, JSON_COMPACT | JSON_SORT_KEYS);
+    const struct hash h = hash_of(SUITE_GM, bytes_str(text == NULL ? "" : text));
+    free(text);
+    return (read_be64(h.b) >> 2) + OVERVIEW_FORM;
+}
+
+/* Hashes the settings. The lenders' loan terms are hashed separately because only they decide
+ * whether a loan is in default. Changing another setting, such as an agent, does not rescreen
+ * healthy loans. */
+struct screening_settings_hashes screening_settings_hashes_of(const json_t *settings)
+{
+    DEFER(json_unref) json_t *terms = suit_settings_all_interest_rules(settings);
+    return (struct screening_settings_hashes){hash_of_json(terms), hash_of_json(settings)};
+}
+
+static enum gz_err read_change_feed_positions(struct db                        *db,
+                                              struct screening_settings_hashes  hashes,
+                                              struct screening_queue_progress  *from,
+                                              struct screening_queue_progress  *to,
+                                              struct loan_screening_run_result *out)
+{
+    *to = (struct screening_queue_progress){.default_rules_hash = hashes.loan_terms,
+                                            .settings_hash = hashes.all_settings,
+                                            .day = date_to_days(date_in_beijing(clock_now()))};
+    TRY(screening_queue_get_progress(db, from));
+    TRY(newest_record_id_get(db, &to->last_record_id));
+    TRY(loan_change_feed_last_position(db, &to->last_change_number));
+    out->has_more = to->last_record_id - from->last_record_id > FEED_BATCH_RECORDS;
+    if (out->has_more) to->last_record_id = from->last_record_id + FEED_BATCH_RECORDS;
+    out->new_records_n = (size_t)llabs(to->last_record_id - from->last_record_id);
+    return GZ_OK;
+}
+
+/* Queues for screening the loans that are affected by new records, other changes, new settings or a
+ * new day. Usually there are none, and then no transaction is opened. */
+static enum gz_err queue_changed_loans_for_screening(struct db                        *db,
+                                                     struct screening_settings_hashes  hashes,
+                                                     struct loan_screening_run_result *out)
+{
+    DEFER(db_rollback) struct db   *open = NULL;
+    struct screening_queue_progress from, to;
+    TRY(read_change_feed_positions(db, hashes, &from, &to, out));
+    if (out->new_records_n == 0 && to.last_change_number == from.last_change_number &&
+        to.day == from.day && to.default_rules_hash == from.default_rules_hash &&
+        to.settings_hash == from.settings_hash)
+        return GZ_OK;
+    TRY(db_begin_early(db));
+    open = db;
+    TRY(read_change_feed_positions(db, hashes, &from, &to, out));
+    TRY(screening_queue_enqueue_changed_loans(db, &from, &to));
+    TRY(completeness_markers_set_rollout_time(db, time_to_ms(clock_now())));
+    open = NULL;
+    return db_commit(db);
+}
+
+/* --- screening one loan ----------------------------------------------------------------------- */
+
+struct loan_screening_outcome {
+    struct cached_list_entry overview;
+    bool    should_store_overview; /* `overview` is to be stored, replacing any earlier one */
+    int64_t next_screening_ms;
+
+    bool                 needs_history; /* the loan may have deadlines, so its history is needed */
+    struct loan_history *history;
+    struct buf           sealed_history; /* the encrypted history; empty: none is stored */
+    bool                 should_store_history, has_history_failed;
+    /* The earliest day of default among the loan notes that the bank could still sue on; 0 if there
+     * is none. It decides when the loan gets records that prove its evidence complete
+     * (completeness_marker.h). */
+    int64_t              default_day;
+};
+
+static void screening_outcome_fini(struct loan_screening_outcome *x)
+{
+    cached_list_entry_fini(&x->overview);
+    loan_history_free(&x->history);
+    buf_fini(&x->sealed_history);
+}
+
+static bool is_loan_data_error(enum gz_err e)
+{
+    return e != GZ_OK && e != GZ_MEMORY && e != GZ_IO && e != GZ_BUSY;
+}
+
+static int64_t midnight_ms(int64_t day)
+{
+    return time_to_ms(beijing_midnight(date_of_days(day)));
+}
+
+static int64_t next_midnight_ms(void)
+{
+    return midnight_ms(date_to_days(date_in_beijing(clock_now())) + 1);
+}
+
+/* Returns the time of the loan's next screening: on `requested_date`, but at most UNSEEN_DAYS_MAX
+ * days ahead. The time of day is after the core banking system's nightly files have arrived. Before
+ * that, a borrower who paid on the due date would seem to be in default. */
+static int64_t next_screening_time_ms(const struct litigation_context *l, struct date current_date,
+                                      struct date requested_date)
+{
+    if (requested_date.year == 0) return SCREENING_NEVER;
+    const int64_t today = date_to_days(current_date), day = date_to_days(requested_date);
+    const int64_t days = day <= today ? 1 : day - today;
+    return midnight_ms(today + (days < UNSEEN_DAYS_MAX ? days : UNSEEN_DAYS_MAX)) +
+           l->bank->files_in_minute * INT64_C(60000);
+}
+
+static int64_t next_screening_ms_of_healthy_loan(const struct litigation_context *l,
+                                                 const struct loan_calc_result   *a)
+{
+    return a->default_status == LOAN_IN_ORDER ? next_screening_time_ms(l, a->day, a->recheck_on)
+                                              : SCREENING_NEVER;
+}
+
+/* Builds the loan's history. An error in this loan's data is ignored, so that the loan is still
+ * listed; prepare_history_for_deadline_cache reports that error later. */
+static enum gz_err build_loan_history(const struct litigation_context *l,
+                                      const struct loan_facts *f, const struct loan_claim *c,
+                                      struct loan_screening_outcome *x)
+{
+    const enum gz_err e = loan_history_build_for_claim(l, NULL, f, c, &x->history);
+    return is_loan_data_error(e) ? GZ_OK : e;
+}
+
+/* Calculates only the loan's debt, which is cheap and suffices for most loans. Sets
+ * *needs_screening if the loan needs the full screening, because:
+ * - it is in default;
+ * - it is unclear whether it is in default, but a debtor was sent a notice; or
+ * - it is too large to calculate, which the list must show. */
+static enum gz_err prescreen_loan(const struct litigation_context *l, struct bytes handle,
+                                  const struct loan_screening_flags *flags, bool *needs_screening,
+                                  struct loan_screening_outcome *x)
+{
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    DEFER(loan_claim_fini) struct loan_claim c = {0};
+    const char                              *why;
+    enum gz_err e = loan_facts_read_with_unpublished(l->bank, l->db, false, handle, &f, &why);
+    if (e == GZ_OK)
+        e = loan_claim_calculate(&f, suit_settings_interest_rules(l->settings, &f),
+                                 date_in_beijing(clock_now()), &c);
+    if (e != GZ_OK && e != GZ_LIMIT) return e;
+    const enum loan_default_status default_status =
+        e == GZ_OK ? c.calculation.default_status : LOAN_UNKNOWN;
+    *needs_screening = e == GZ_LIMIT || default_status == LOAN_IN_DEFAULT ||
+                       (default_status == LOAN_UNKNOWN && flags->has_debtor_notice);
+    x->next_screening_ms =
+        e == GZ_OK ? next_screening_ms_of_healthy_loan(l, &c.calculation) : SCREENING_NEVER;
+    x->needs_history |=
+        default_status != LOAN_IN_ORDER ||
+        loan_find_screening_result(&c.calculation, SCREENING_LOAN_NO_PLAN) != NULL ||
+        loan_find_screening_result(&c.calculation, SCREENING_LOAN_RECORD) != NULL ||
+        loan_has_manual_payment_entry(&f, &c.calculation) || loan_has_parties_with_same_name(&f);
+    return x->needs_history && !*needs_screening ? build_loan_history(l, &f, &c, x) : GZ_OK;
+}
+
+/* Sets *next_ms to the time for screening the loan again while its records await the courts'
+ * cosignatures. The longer the newest record has waited, the longer the delay. */
+static enum gz_err calculate_cosigning_retry_time(struct db *db, int64_t loan_id, int64_t *next_ms)
+{
+    struct newest_loan_record newest;
+    const int64_t             now_ms = time_to_ms(clock_now());
+    TRY(newest_record_received_until(db, loan_id, INT64_MAX, &newest));
+    const int64_t ms = (now_ms - newest.received_ms) / 4;
+    *next_ms = now_ms + (ms < WAIT_LEAST_MS  ? WAIT_LEAST_MS
+                         : ms > WAIT_MOST_MS ? WAIT_MOST_MS
+                                             : ms);
+    return GZ_OK;
+}
+
+/* Returns true if a fulfilled settlement plan has ended the debt. The bank's books show such a loan
+ * as overdue until the remainder is waived. */
+static bool is_debt_ended_by_plan(const struct loan_history *history, struct date today)
+{
+    struct loan_debt debt;
+    return history != NULL && history->plan.standing.state == INSTALMENT_PLAN_FULFILLED &&
+           loan_debt_on_day(history, (struct debt_suit_and_party_filter){0}, today, &debt) ==
+               GZ_OK &&
+           debt.sums.total == 0;
+}
+
+static enum gz_err screen_loan_for_defaulted_loans_list(const struct litigation_context   *l,
+                                                        const struct loan_screening_flags *flags,
+                                                        struct loan_screening_outcome     *x)
+{
+    DEFER(screened_loan_fini) struct screened_loan s = {0};
+    DEFER(buf_fini) struct buf                     why = {0};
+    const struct date                              today = date_in_beijing(clock_now());
+    struct matter                                  m;
+    bool                                           needs_screening = flags->has_list_entry;
+    TRY(matter_get_id(l->db, x->overview.matter_id, &m));
+    if (!needs_screening) TRY(prescreen_loan(l, bytes_str(m.handle), flags, &needs_screening, x));
+    if (!needs_screening) return GZ_OK;
+    x->needs_history = true;
+    TRY(loan_screen_for_suit(
+        l, &(struct loan_screening_request){.loan = bytes_str(m.handle), .today = today}, &s,
+        &why));
+    x->next_screening_ms = next_screening_ms_of_healthy_loan(l, &s.claim.calculation);
+    x->history = s.history;
+    s.history = NULL;
+    if (x->history == NULL) TRY(build_loan_history(l, &s.facts, &s.claim, x));
+    if (screened_loan_is_in_default(&s) && !is_debt_ended_by_plan(x->history, today)) {
+        TRY(build_screened_loan_overview(l, today, &s, x->history, &x->overview));
+        x->should_store_overview = true;
+        x->next_screening_ms = next_midnight_ms();
+    }
+    return s.facts.rows.unpublished == 0
+               ? GZ_OK
+               : calculate_cosigning_retry_time(l->db, m.id, &x->next_screening_ms);
+}
+
+/* Screens a loan for the list of loans in default. A loan with faulty data is logged and retried
+ * tomorrow, so that it does not block the others. */
+static enum gz_err screen_loan_or_retry_tomorrow(const struct litigation_context   *l,
+                                                 const struct loan_screening_flags *flags,
+                                                 struct loan_screening_outcome     *x)
+{
+    const enum gz_err e = screen_loan_for_defaulted_loans_list(l, flags, x);
+    if (!is_loan_data_error(e)) return e;
+    if (e != GZ_ERASED)
+        log_line(LOG_WARNING, "screening", "not listed: %s matter=%lld", err_name(e),
+                 (long long)x->overview.matter_id);
+    x->overview.encrypted_entry.n = 0;
+    x->next_screening_ms = next_midnight_ms();
+    x->needs_history = true;
+    return GZ_OK;
+}
+
+/* Returns true if the loan's history has a default, a bankruptcy or a discrepancy to verify, any of
+ * which may lead to deadlines. A loan without these can have deadlines only through a suit or a
+ * manual entry. */
+static bool may_have_deadlines(const struct loan_history *history)
+{
+    POOL_EACH(e, history->events)
+        if (loan_event_kind_is_in(e, ON(MISSED) | ON(BANKRUPTCY))) return true;
+    return history->checks.n > 0 || history->unclear_on.year != 0;
+}
+
+/* Returns true if any loan note is overdue. Arrears bear interest daily, so such a loan's stored
+ * history is outdated the next day. */
+static bool has_arrears(const struct loan_history *history)
+{
+    POOL_EACH(note, history->notes)
+        if (loan_sums_total(note->overdue) > 0) return true;
+    return false;
+}
+
+static enum gz_err encrypt_loan_history_for_cache(const struct litigation_context   *l,
+                                                  const struct loan_screening_flags *flags,
+                                                  struct loan_screening_outcome     *x)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    const struct date                today = date_in_beijing(clock_now());
+    if (x->history == NULL) TRY(loan_history_read(l, x->overview.matter_id, today, &x->history));
+    const int64_t next_ms = has_arrears(x->history)
+                                ? next_midnight_ms()
+                                : next_screening_time_ms(l, today, x->history->look_again);
+    if (x->next_screening_ms == SCREENING_GONE || next_ms < x->next_screening_ms)
+        x->next_screening_ms = next_ms;
+    if (!flags->has_suits && !flags->has_manual_events && !may_have_deadlines(x->history))
+        return GZ_OK;
+    DEFER(json_unref) json_t *json = loan_history_encode(x->history);
+    TRY(json == NULL ? GZ_MEMORY : json_add_text(json, &text));
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
+    return loan_text_encrypt(l->bank, l->db, x->overview.matter_id, CACHED_HISTORY_ABOUT,
+                             buf_bytes(&text), &x->sealed_history);
+}
+
+/* Prepares the loan's history for the deadline cache. If that fails, it raises an alarm and marks
+ * the loan as failed, so that staff are warned. */
+static enum gz_err prepare_history_for_deadline_cache(const struct litigation_context   *l,
+                                                      const struct loan_screening_flags *flags,
+                                                      struct loan_screening_outcome     *x)
+{
+    const enum gz_err e = flags->is_not_destroyed_or_merged && x->needs_history
+                              ? encrypt_loan_history_for_cache(l, flags, x)
+                              : GZ_OK;
+    if (!is_loan_data_error(e)) TRY(e);
+    x->has_history_failed = e != GZ_OK && e != GZ_ERASED;
+    x->should_store_history =
+        flags->has_cached_history || x->has_history_failed || x->sealed_history.n > 0;
+    if (!x->has_history_failed) return GZ_OK;
+    alarm_raise(ALARM_SCREENING_FAILED, "deadlines", "screening", "no last days: %s matter=%lld",
+                err_name(e), (long long)x->overview.matter_id);
+    x->next_screening_ms = next_midnight_ms();
+    return GZ_OK;
+}
+
+/* Brings the loan's next screening forward to the time when the next instalment of its repayment
+ * plan would count as missed. That is when the core banking system has delivered its nightly files
+ * for the due date. */
+static void schedule_instalment_screening(const struct litigation_context *l,
+                                          struct loan_screening_outcome   *x)
+{
+    const struct date day = agreed_plan_next_breach_day(x->history);
+    if (day.year == 0) return;
+    const int64_t at_ms =
+        midnight_ms(date_to_days(day)) + l->bank->files_in_minute * INT64_C(60000);
+    if (x->next_screening_ms == SCREENING_GONE || at_ms < x->next_screening_ms)
+        x->next_screening_ms = at_ms;
+}
+
+/* Returns the first day of the loan note's default, which is the day after the missed due date.
+ * Returns 0 if the note is not in default. */
+static int64_t default_day_of_note(const struct loan_history *history, const char *note)
+{
+    int64_t day = 0;
+    POOL_EACH(e, history->events) {
+        if (!bytes_equal_c_string(e->note, note)) continue;
+        if (e->kind == EVENT_SETTLED) return 0;
+        if (e->kind == EVENT_MISSED) day = loan_event_days_since_1970(e) + 1;
+    }
+    return day;
+}
+
+/* Returns the earliest day of default among the loan notes that the bank could still sue on: those
+ * not sold, written off or decided by a court. Returns 0 if there are none, or if a repayment plan
+ * has ended the debt. */
+static int64_t default_day_of_undecided_notes(const struct loan_history *history)
+{
+    int64_t first = 0;
+    if (history == NULL) return 0;
+    POOL_EACH(note, history->notes) {
+        if (note->is_sold || note->is_written_off ||
+            loan_note_has_court_decision(history, note->key))
+            continue;
+        const int64_t day = default_day_of_note(history, note->key);
+        if (day != 0 && (first == 0 || day < first)) first = day;
+    }
+    return first == 0 || is_debt_ended_by_plan(history, history->day) ? 0 : first;
+}
+
+static enum gz_err screen_due_loan(const struct litigation_context *l, int64_t loan_id,
+                                   bool rebuild_suit_overviews, struct loan_screening_outcome *x)
+{
+    struct loan_screening_flags flags;
+    TRY(loan_screening_flags_get(l->db, loan_id, &flags));
+    if (flags.has_suits && rebuild_suit_overviews) TRY(overviews_rebuild_for_loan(l, loan_id));
+    *x = (struct loan_screening_outcome){
+        .overview = {.matter_id = loan_id, .source_version = 1},
+        .should_store_overview = flags.has_list_entry && !(flags.has_drawdown && flags.is_sued),
+        .next_screening_ms = flags.has_suits ? SCREENING_NEVER : SCREENING_GONE,
+        .needs_history = flags.has_suits || flags.has_manual_events || flags.has_status_record ||
+                         flags.has_cached_history ||
+                         (flags.has_debtor_notice && !flags.has_drawdown)};
+    if (flags.has_drawdown && !flags.is_sued) TRY(screen_loan_or_retry_tomorrow(l, &flags, x));
+    TRY(prepare_history_for_deadline_cache(l, &flags, x));
+    if (x->history != NULL) schedule_instalment_screening(l, x);
+    x->default_day = default_day_of_undecided_notes(x->history);
+    return x->needs_history ? settlement_refresh_if_stale(l, loan_id, x->history) : GZ_OK;
+}
+
+/* --- screening a batch of loans --------------------------------------------------------------- */
+
+struct screening_batch {
+    size_t                        n, screened_n;
+    /* True if the batch skips rebuilding the suits' list summaries, because many are waiting. */
+    bool                          defers_suit_overviews;
+    struct loan_due_for_screening due_loans[BATCH_LOANS];
+    struct loan_screening_outcome outcomes[BATCH_LOANS];
+};
+
+static void screening_batch_fini(struct screening_batch *batch)
+{
+    for (size_t i = 0; i < BATCH_LOANS; i++) screening_outcome_fini(&batch->outcomes[i]);
+}
+
+/* Stores a batch's results in one transaction, so that other writers wait only once. */
+static enum gz_err store_screening_batch(struct db *db, struct screening_batch *batch)
+{
+    DEFER(db_rollback) struct db *open = NULL;
+    if (batch->screened_n == 0) return GZ_OK;
+    TRY(db_begin_early(db));
+    open = db;
+    for (size_t i = 0; i < batch->screened_n; i++) {
+        struct loan_screening_outcome *x = &batch->outcomes[i];
+        bool                           is_overtaken = false;
+        TRY(screening_queue_reschedule(db, &batch->due_loans[i], x->next_screening_ms,
+                                       &is_overtaken));
+        if (is_overtaken) continue;
+        if (x->should_store_overview) TRY(list_cache_put(db, &x->overview));
+        /* Update the schedule for the records that prove the loan's evidence complete
+         * (completeness_marker.h). If the loan's data is unreadable, keep the old schedule. */
+        if (x->needs_history && !x->has_history_failed)
+            TRY(marker_schedule_set_overdue_since(db, batch->due_loans[i].loan_id, x->default_day));
+        if (x->should_store_history)
+            TRY(cached_history_put(db, &(struct cached_loan_history){
+                                           .loan_id = batch->due_loans[i].loan_id,
+                                           .has_refresh_failed = x->has_history_failed,
+                                           .encrypted_history = buf_bytes(&x->sealed_history)}));
+    }
+    open = NULL;
+    return db_commit(db);
+}
+
+/* Screens the batch's loans for up to SCREENING_BATCH_MS and stores the results. Loans that were
+ * not reached stay due. */
+static enum gz_err screen_loan_batch(const struct litigation_context *l,
+                                     struct screening_batch          *batch)
+{
+    const int64_t until_ms = clock_monotonic_ms() + SCREENING_BATCH_MS;
+    for (; batch->screened_n < batch->n &&
+           (batch->screened_n == 0 || clock_monotonic_ms() < until_ms);
+         batch->screened_n++) {
+        const struct loan_due_for_screening *due = &batch->due_loans[batch->screened_n];
+        const bool with_suits = !batch->defers_suit_overviews || !due->is_due_to_change;
+        KEEP_OPENED_ROWS;
+        TRY(screen_due_loan(l, due->loan_id, with_suits, &batch->outcomes[batch->screened_n]));
+    }
+    return store_screening_batch(l->db, batch);
+}
+
+enum gz_err screen_next_batch_of_loans(const struct litigation_context  *l,
+                                       struct screening_settings_hashes  hashes,
+                                       struct loan_screening_run_result *out)
+{
+    DEFER(screening_batch_fini) struct screening_batch batch = {0};
+    *out = (struct loan_screening_run_result){0};
+    TRY(queue_changed_loans_for_screening(l->db, hashes, out));
+    const int64_t now_ms = time_to_ms(clock_now());
+    TRY(screening_queue_list_due(l->db, now_ms, batch.due_loans, BATCH_LOANS, &batch.n));
+    out->defers_suit_overviews = batch.defers_suit_overviews =
+        batch.n == BATCH_LOANS && batch.due_loans[batch.n - 1].is_due_to_change;
+    TRY(screen_loan_batch(l, &batch));
+    if (batch.screened_n == batch.n && batch.n < BATCH_LOANS) return GZ_OK;
+    return screening_queue_count_due(l->db, now_ms, &out->loans_due_n);
+}
+
+enum gz_err loans_in_default_each(const struct litigation_context *l,
+                                  cached_list_entry_visitor visit, void *ctx)
+{
+    const struct screening_settings_hashes marks = screening_settings_hashes_of(l->settings);
+    const int64_t                          until_ms = time_to_ms(clock_now()) + WAIT_MOST_MS;
+    TRY(join_matters_all(l->bank, l->db));
+    for (struct loan_screening_run_result r = {.has_more = true}; r.has_more;)
+        TRY(queue_changed_loans_for_screening(l->db, marks, &r));
+    for (int64_t behind = 0;;) {
+        DEFER(screening_batch_fini) struct screening_batch batch = {.due_loans[0].loan_id = behind};
+        TRY(screening_queue_list_due_by_id(l->db, until_ms, batch.due_loans, BATCH_LOANS,
+                                           &batch.n));
+        if (batch.n == 0) return list_cache_visit_unsued_loans(l->db, visit, ctx);
+        TRY(screen_loan_batch(l, &batch));
+        behind = batch.due_loans[batch.screened_n - 1].loan_id;
+        litigation_sleep_with_lock_released(l, 0);
+    }
+}

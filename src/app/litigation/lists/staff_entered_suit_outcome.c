@@ -1,0 +1,59 @@
+#include "app/litigation/lists/staff_entered_suit_outcome.h"
+
+#include "app/evidence/enter_record_by_hand.h"
+#include "app/litigation/history/manual_loan_events.h"
+#include "app/litigation/history/court_fee_payments.h"
+#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/suit_progress.h"
+#include "base/beijing.h"
+#include "host/host.h"
+#include "host/json_type_conversions.h"
+#include "store/litigation/newest_loan_record.h"
+
+static void add_fee_payment_to_json(const struct unconfirmed_fee_payment *payment, json_t *to)
+{
+    if (payment->covered > 0)
+        json_object_set_new(to, "fee_covered", json_of_money(money_of_fen(payment->covered)));
+    if (payment->on.year != 0)
+        json_object_set_new(to, "fee_sent", json_string(unconfirmed_fee_describe(payment).text));
+}
+
+static enum gz_err read_entered_outcome_into_json(const struct litigation_context *l,
+                                                  const struct suit *s, const struct matter *m,
+                                                  json_t *to)
+{
+    DEFER(loan_facts_fini) struct loan_facts         f = {0};
+    DEFER(manual_entries_fini) struct manual_entries entries = {0};
+    DEFER(loan_history_free) struct loan_history    *history = NULL;
+    const uint64_t                                   judged = ON(DECIDED) | ON(EFFECTIVE);
+    TRY(loan_facts_read_without_size_limit(l->bank, l->db, bytes_str(m->handle), &f));
+    TRY(manual_entries_read(l->db, &f, &entries));
+    uint64_t entered = 0;
+    POOL_EACH(e, entries) {
+        if (e->state != ENTERED_IN_FORCE || strcmp(e->suit, s->reference) != 0) continue;
+        entered |= UINT64_C(1) << e->kind;
+        json_member_set(to, "entered_case_number", bytes_str(e->case_no));
+    }
+    if ((entered & (judged | ON_SUIT_ENDS | ON(FEE_PAID))) == 0) return GZ_OK;
+    TRY(loan_history_build_from_records(l, &f, date_in_beijing(clock_now()), &history));
+    add_fee_payment_to_json(&loan_history_suit_by_reference(history, s->reference)->fee_sent, to);
+    if ((entered & (judged | ON_SUIT_ENDS)) == 0) return GZ_OK;
+    const struct loan_event *end = suit_event_ending_without_judgment(history, s->reference);
+    if (end == NULL && (entered & judged) != 0)
+        end = suit_last_event_of_kinds(history, s->reference, judged);
+    if (end != NULL) json_member_set(to, "entered_end", bytes_str(event_shapes[end->kind].name));
+    return GZ_OK;
+}
+
+/* Checks cheaply for manual entries first, because most loans have none and this function runs
+ * after every update from a court. An unreadable loan is not an error: the loan stays in the lists,
+ * and the to-do page reports it. */
+enum gz_err copy_staff_entered_suit_outcome(const struct litigation_context *l,
+                                            const struct suit *s, const struct matter *m,
+                                            json_t *row_json)
+{
+    bool has_entries;
+    TRY(loan_has_record_of_kind(l->db, s->matter_id, BYTES_LIT(ENTERED_KIND), &has_entries));
+    const enum gz_err e = has_entries ? read_entered_outcome_into_json(l, s, m, row_json) : GZ_OK;
+    return e == GZ_CORRUPT ? GZ_OK : e;
+}

@@ -1,0 +1,190 @@
+#include "app/litigation/lists/suit_court_status.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "app/litigation/filing/changed_loan_staff_task.h"
+#include "app/litigation/history/manual_event_forms.h"
+#include "host/json_type_conversions.h"
+#include "store/litigation/filing_todo.h"
+#include "store/litigation/motion_row.h"
+#include "store/litigation/stamped_document_pages.h"
+
+struct suit_status_reader {
+    struct db                    *db;
+    struct suit_status           *out;
+    struct filed_suit_stage_input filed;
+    int64_t                       supplement_sent_s; /* when the last supplement was sent */
+    struct buf                    motions;           /* array of struct motion_head */
+    /* A bit mask of the kinds of task to ignore for the filing that is being read. */
+    uint32_t                      ignored_tasks;
+};
+static void suit_status_reader_fini(struct suit_status_reader *r)
+{
+    buf_fini(&r->motions);
+}
+
+static_assert(FILING_TASK_LAST < 31, "a set of tasks is a uint32_t");
+
+/* The kinds of staff task that a suit's status ignores when they come from a motion's filing. Users
+ * would otherwise take a motion's defects, fee or outcome for those of the suit itself. */
+#define MOTIONS_OWN_TASKS                                                                          \
+    (1u << FILING_TASK_DEFECTS | 1u << FILING_TASK_FEE | 1u << FILING_TASK_SUPPLEMENT_DUE |        \
+     1u << FILING_TASK_RETURNED | 1u << FILING_TASK_WITHDRAWN |                                    \
+     1u << FILING_TASK_DEEMED_WITHDRAWN)
+
+static bool is_filing_of_motion(const struct suit_status_reader *r, const struct filing *f)
+{
+    const struct motion_head *heads;
+    for (size_t i = motion_summaries_as_array(&r->motions, &heads); i-- > 0;)
+        if (strcmp(heads[i].reference, f->reference) == 0) return true;
+    return false;
+}
+
+static void set_motion_waiting_since_times(const struct suit_status_reader *r)
+{
+    const struct motion_head *heads;
+    for (size_t i = motion_summaries_as_array(&r->motions, &heads); i-- > 0;) {
+        const enum motion_state state = heads[i].state;
+        if (!motion_state_is_unfiled(state) || state == MOTION_SENDING) continue;
+        *(state == MOTION_REVIEW ? &r->out->motion_review_ms : &r->out->motion_work_ms) =
+            heads[i].changed_ms;
+    }
+}
+
+static enum gz_err collect_open_filing_task(void *ctx, const struct filing_todo *t)
+{
+    const struct suit_status_reader *r = ctx;
+    struct suit_status              *s = r->out;
+    if ((r->ignored_tasks >> t->task & 1) != 0) return GZ_OK;
+    s->open_tasks |= 1u << t->task;
+    if (s->oldest_task_ms == 0 || t->raised_ms < s->oldest_task_ms)
+        s->oldest_task_ms = t->raised_ms;
+    if (t->task != FILING_TASK_CHANGED) return GZ_OK;
+    const struct changed_loan_task change = changed_loan_task_decode(t);
+    s->changes_deadline = change.due;
+    s->continue_requested_by = change.reason_by;
+    return GZ_OK;
+}
+
+static enum gz_err add_filing_to_suit_status(struct suit_status_reader  *r,
+                                             const struct loaded_filing *f)
+{
+    const struct filing_delivery_state *sending = &f->row.context;
+    r->ignored_tasks = is_filing_of_motion(r, &f->row) ? MOTIONS_OWN_TASKS : 0;
+    TRY(filing_todo_list(r->db, f->row.id, collect_open_filing_task, r));
+    if (f->kind == FILING_OF_WITHDRAWAL)
+        r->out->is_withdrawing =
+            sending->state != FILING_DROPPED && f->status.progress.state != COURT_REFUSED;
+    if (!filing_is_suit_or_supplement(&f->row)) return GZ_OK;
+    r->out->submitted_version_hash = f->row.approved;
+    r->filed.filing = sending->state;
+    r->filed.is_supplement = f->kind == FILING_OF_SUPPLEMENT;
+    r->supplement_sent_s = r->filed.is_supplement ? sending->sent_s : 0;
+    return GZ_OK;
+}
+
+/* Whether a supplement was delivered after the court's last request. The court's status still says
+ * "supplement_due" until its next change. */
+static bool is_supplement_request_answered(const struct suit_status_reader *r)
+{
+    const struct docket_entry *asked =
+        docket_find_last_entry(&r->out->status->progress.docket, DOCKET_BIT(SUPPLEMENT_DUE), 0);
+    return r->filed.filing == FILING_FILED &&
+           r->supplement_sent_s > (asked == NULL ? 0 : asked->recorded_at.s);
+}
+
+enum gz_err suit_status_of(struct db *db, const struct suit_filings *filings,
+                           struct suit_status *out)
+{
+    const struct loaded_filing *first = filings->first_instance;
+    struct suit_status          s = {.status = &first->status,
+                                     .submitted_s = first->row.context.sent_s,
+                                     .unpaid_fee = court_status_unpaid_fee(&first->status)};
+
+    DEFER(suit_status_reader_fini) struct suit_status_reader r = {.db = db, .out = &s};
+    (void)snprintf(s.batch, sizeof s.batch, "%s", first->row.batch);
+    if (filings->suit_id != 0) TRY(motion_heads_of_suit(db, filings->suit_id, &r.motions));
+    set_motion_waiting_since_times(&r);
+    s.motions = latest_motion_states_of(&r.motions);
+    POOL_EACH(f, *filings) TRY(add_filing_to_suit_status(&r, f));
+    s.is_filed = r.filed.filing != 0;
+    r.filed.court_state = s.status->progress.state;
+    if (r.filed.court_state == COURT_SUPPLEMENT_DUE && is_supplement_request_answered(&r))
+        r.filed.court_state = COURT_RECEIVED;
+    r.filed.is_fee_unpaid = money_fen(s.unpaid_fee) > 0;
+    r.filed.is_dismissed = court_status_is_dismissed(s.status);
+    s.progress = filed_suit_progress_of(&r.filed);
+    if (suit_needs_corrected_documents(&s))
+        TRY(suit_has_unfiled_stamped_documents(db, filings->suit_id, &s.has_new_seal));
+    *out = s;
+    return GZ_OK;
+}
+
+enum gz_err suit_status_read(struct loaded_suit *s, struct suit_status *out)
+{
+    const struct suit_filings *filings;
+    TRY(loaded_suit_get_filings_of_kinds(s, SUIT_STATUS_KINDS, &filings));
+    return suit_status_of(s->db, filings, out);
+}
+
+static enum suit_stage stage_after_ruling(enum loan_event_kind ruling)
+{
+    if (ruling == EVENT_WITHDRAWN || ruling == EVENT_DEEMED_WITHDRAWN) return STAGE_WITHDRAWN;
+    return ruling == EVENT_DECIDED || ruling == EVENT_EFFECTIVE ? STAGE_UNRECORDED : STAGE_REJECTED;
+}
+
+static void apply_entered_fee_payment(struct suit_status *s, const json_t *overview)
+{
+    const int64_t covered = money_fen(json_member_money(overview, "fee_covered"));
+    const int64_t asked = money_fen(s->status->fee.amount);
+    s->unconfirmed_fee_text = json_string_value(json_object_get(overview, "fee_sent"));
+    if (covered == 0 || asked - covered >= money_fen(s->unpaid_fee)) return;
+    s->unpaid_fee = money_of_fen(asked > covered ? asked - covered : 0);
+    if (asked > covered) return;
+    s->open_tasks &= ~(1u << FILING_TASK_FEE);
+    if (s->progress.stage == STAGE_FEE) s->progress.stage = STAGE_SERVICE;
+}
+
+void suit_status_apply_manual_entries(struct suit_status *s, const json_t *overview)
+{
+    apply_entered_fee_payment(s, overview);
+    const char                     *event = json_member_str(overview, "entered_end");
+    const struct manual_entry_form *form = manual_entry_form_of_event(event);
+    if (form == NULL || !s->is_filed || s->progress.stage == STAGE_REJECTED ||
+        s->progress.stage == STAGE_WITHDRAWN)
+        return;
+    s->entered_outcome = form->title;
+    s->progress = (struct filed_suit_progress){
+        FILING_FILED, stage_after_ruling(loan_event_kind_from_name(bytes_str(event)))};
+    s->changes_deadline = (struct date){0};
+    s->open_tasks &=
+        ~(1u << FILING_TASK_FEE | 1u << FILING_TASK_SUPPLEMENT_DUE | 1u << FILING_TASK_CHANGED |
+          1u << FILING_TASK_RESPONSE_DUE | 1u << FILING_TASK_SETTLEMENT_DECLINED |
+          1u << FILING_TASK_ABSENT | 1u << FILING_TASK_TRANSFER);
+}
+
+bool suit_needs_corrected_documents(const struct suit_status *s)
+{
+    return filed_suit_needs_documents(s->progress);
+}
+
+bool suit_documents_changed_since_sent(const struct suit *s, const struct suit_status *status)
+{
+    return s->state == SUIT_APPROVED &&
+           (!hash_eq(s->content_hash, status->submitted_version_hash) || status->has_new_seal);
+}
+
+bool suit_has_requested_corrections(const struct suit *s, const struct suit_status *status)
+{
+    return suit_documents_changed_since_sent(s, status) &&
+           (!hash_eq(s->content_hash, status->submitted_version_hash) ||
+            status->progress.stage != STAGE_SUPPLEMENT ||
+            court_status_lacks_only_seal(status->status));
+}
+
+bool suit_has_unsent_documents(const struct suit *s, const struct suit_status *status)
+{
+    return s->state != SUIT_DROPPED && (s->state == SUIT_DRAFTED || !status->is_filed ||
+                                        suit_needs_corrected_documents(status));
+}

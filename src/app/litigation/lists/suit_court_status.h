@@ -1,0 +1,59 @@
+/* A suit's status at its court, derived from all of its filings and the court's latest report. */
+#pragma once
+#include <jansson.h>
+
+#include "app/litigation/lists/motions_for_deadlines.h"
+#include "app/litigation/suit/lazy_loaded_suit.h"
+#include "base/date.h"
+#include "base/money.h"
+#include "litigation/case/filed_suit_progress.h"
+
+struct suit_status {
+    bool                       is_filed; /* if false, the other fields have no meaning */
+    struct filed_suit_progress progress;
+    int64_t                    submitted_s; /* Unix time when the suit was last sent; 0: not yet */
+    char                       batch[FILING_BATCH_MAX + 1];
+    /* The SM3 hash of the version of the suit whose documents were submitted last. */
+    struct hash                submitted_version_hash;
+    /* Label of an outcome that staff entered manually, or NULL. */
+    const char                *entered_outcome;
+    /* True if the court awaits new documents, and a document has newly received the bank's seal. */
+    bool                       has_new_seal;
+    /* A motion to withdraw is in transit or at the court. */
+    bool                       is_withdrawing;
+    const struct court_status *status;     /* the court's latest status; never NULL */
+    struct money               unpaid_fee; /* the unpaid part of the court fee */
+    /* The display text for a fee payment that the court has not confirmed yet, or NULL. */
+    const char                *unconfirmed_fee_text;
+    uint32_t                   open_tasks; /* open tasks, as bits 1 << enum filing_staff_task */
+    int64_t     oldest_task_ms; /* when the oldest open task was raised; 0: none is open */
+    /* The deadline by which staff must react to loan records that have changed since the suit was
+     * drafted. */
+    struct date changes_deadline;
+    /* The account that has asked to continue the suit although the loan's records have changed,
+     * while a reviewer has yet to confirm that; else 0. */
+    int64_t     continue_requested_by;
+    /* When a motion began waiting for a reviewer (motion_review_ms) or for the suit's officer
+     * (motion_work_ms); 0: no motion is waiting. */
+    int64_t     motion_review_ms, motion_work_ms;
+    struct latest_motion_states motions;
+};
+/* A bit mask of the kinds of filing whose court statuses must be decoded before calling
+ * suit_status_of. That function's result borrows from the filings. */
+enum { SUIT_STATUS_KINDS = 1u << FILING_OF_SUIT | 1u << FILING_OF_WITHDRAWAL };
+enum gz_err suit_status_of(struct db *db, const struct suit_filings *filings,
+                           struct suit_status *out);
+enum gz_err suit_status_read(struct loaded_suit *s, struct suit_status *out);
+/* Overrides the status reported by the court's system with what staff have entered by hand: a
+ * ruling on paper that ended the suit, or a payment of the court fee. `overview` is the suit's list
+ * summary, which holds these entries; `s` borrows from it. */
+void        suit_status_apply_manual_entries(struct suit_status *s, const json_t *overview);
+/* Returns true if the court is waiting for corrected documents. */
+bool        suit_needs_corrected_documents(const struct suit_status *s);
+/* Returns true if the approved documents, or their seals, differ from those sent to the court. */
+bool suit_documents_changed_since_sent(const struct suit *s, const struct suit_status *status);
+/* Returns true if the suit has new approved documents that can answer the court's request. New
+ * seals alone do not count if the court has asked for more than seals. */
+bool suit_has_requested_corrections(const struct suit *s, const struct suit_status *status);
+/* Returns true if the suit has documents that may still be approved or submitted. */
+bool suit_has_unsent_documents(const struct suit *s, const struct suit_status *status);

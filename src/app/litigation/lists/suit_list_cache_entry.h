@@ -1,0 +1,120 @@
+/* A suit as the lists cache it: rows as JSON text, and data for the to-do page. Its three sources
+ * change independently: the suit's database row, its summary (loan_and_suit_overviews.h) and its
+ * filings. */
+#pragma once
+#include <jansson.h>
+
+#include "app/litigation/lists/motions_for_deadlines.h"
+#include "app/litigation/lists/determine_suit_stage.h"
+#include "app/litigation/suit/suit_officer_history.h"
+#include "litigation/case/filed_suit_progress.h"
+#include "litigation/daily_todo_list.h"
+#include "store/litigation/filing.h"
+#include "store/litigation/suit_table.h"
+#include "store/people/loan_branch.h"
+
+/* The court events that the lists track: constant, docket code and label. */
+#define CASE_NEWS(X)                                                                               \
+    X(ACCEPTED, "accepted", "法院登记立案")                                                        \
+    X(SUPPLEMENT_DUE, "supplement_due", "法院要求补正")                                            \
+    X(RETURNED, "returned", "法院退回")                                                            \
+    X(REFUSED, "refused", "裁定不予受理")                                                          \
+    X(FEE_PAID, "fee_paid", "诉讼费到账")                                                          \
+    X(SERVED, "served", "送达被告")                                                                \
+    X(HEARING, "hearing", "排定开庭")                                                              \
+    X(CONCLUDED, "concluded", "结案")
+
+enum notable_court_event {
+#define CASE_NEWS_ENUM(constant, code, words) CASE_NEWS_##constant,
+    CASE_NEWS(CASE_NEWS_ENUM)
+#undef CASE_NEWS_ENUM
+        CASE_NEWS_N
+};
+extern const char *const notable_court_event_codes[CASE_NEWS_N];
+
+/* The state derived from a cached suit's database row, summary and filings together. */
+struct cached_suit_state {
+    /* False if the suit is unreadable, or was abandoned before any court received it */
+    bool                       is_included_in_lists;
+    /* The facts from which the suit's to-do items are derived. The viewer-specific flags and the
+     * deadlines are not set. */
+    struct suit_todo_input     task_facts;
+    /* The account that has asked to continue the suit although the loan's records have changed,
+     * while a reviewer has yet to confirm that; else 0. This and the following fields apply to a
+     * filed suit. */
+    int64_t                    continue_requested_by;
+    struct filed_suit_progress progress;
+    int64_t                    submitted_s;
+    /* For each kind of court event, the Unix time of its last occurrence; 0: never. */
+    int64_t                    last_event_s[CASE_NEWS_N];
+    bool                       is_at_court; /* a court has reported a status for the suit */
+    bool is_filed_on_paper;                 /* the suit was filed on paper; no other field is set */
+    bool waits_for_bank;                    /* the suit is listed, and the bank has to act next */
+    struct filing_progress_flags filing;
+    struct latest_motion_states  motions;
+    char                         batch[FILING_BATCH_MAX + 1];
+};
+
+/* The data for a draft's review, taken from its overview. */
+struct cached_draft_review {
+    uint64_t version; /* The version of the draft to review; 0 if the suit is not a draft. */
+    unsigned
+        review_reasons; /* why the draft needs close review, as bits of enum close_review_reason */
+    struct date first_expiry_on; /* when the first of the bank's rights expires; year 0: unknown */
+};
+
+/* A cached suit; {0} is an empty one. Its strings are JSON fragments, which callers may read and
+ * cached_suit_fini wipes. */
+struct cached_suit {
+    /* The suit's basic database fields, without the drafter's and the officer's names. */
+    struct suit_metadata   metadata;
+    /* The suit's reference is written only once, because to-do items point to this buffer. */
+    char                   reference[SUIT_REFERENCE_MAX + 1];
+    /* The JSON fields for the suit list that come from the database row, such as state and
+     * officer. */
+    char                  *state_json;
+    /* The JSON fields for the suit list that come from the suit's summary; NULL: nothing to
+     * list. */
+    char                  *overview_json;
+    bool                   is_changed, lacks_facts;
+    json_t                *court, *borrower, *officer; /* the names as JSON strings; NULL: none */
+    struct optional_amount claimed;
+    int64_t                loan_id;
+    const struct loan_branch  *lent_by;
+    struct cached_draft_review review;
+    struct cached_suit_state   derived;
+    /* The JSON fields of the suit's row on the page of filings. NULL: the suit is neither filed nor
+     * approved. */
+    char                      *filings_row_json;
+    /* The JSON field "progress", which shows the suit's stage, as static text with a leading comma.
+     * "": the stage is not known yet. */
+    const char                *progress;
+    enum suit_stage            stage;
+    /* The value of the list cache's change counter when this suit's row, stage or batch last
+     * changed. */
+    uint64_t                   last_change_count;
+};
+void        cached_suit_fini(struct cached_suit *s);
+enum gz_err cached_suit_set_metadata(struct cached_suit *s, const struct suit_metadata *metadata);
+/* Caches the suit's overview row, and removes the fields "lacks_facts" and "review" from the
+ * argument. `overview` is NULL if the suit has none. */
+enum gz_err cached_suit_set_overview(struct cached_suit *s, json_t *overview);
+/* Rebuilds the cached suit's derived state and its row for the page of filings. Call this after
+ * cached_suit_set_metadata or cached_suit_set_overview, and when the suit's filings or the courts'
+ * rules have changed. *has_changed is set if the row has changed. */
+enum gz_err cached_suit_rebuild(struct cached_suit *s, struct db *db, const json_t *rules,
+                                bool *has_changed);
+/* Updates s->progress, and returns whether the stage has changed. Call this after
+ * cached_suit_rebuild, and when the loan's history has changed. `facts` is NULL if the history does
+ * not know the suit. */
+bool cached_suit_update_stage(struct cached_suit *s, const struct case_status_known_to_bank *facts,
+                              struct date day);
+/* Returns the suit's present officer, whose name is borrowed from the cached suit. */
+struct suit_officer cached_suit_officer(const struct cached_suit *s);
+/* Parses the cached overview. Returns a new reference; NULL if there is none or no memory. */
+json_t             *cached_suit_overview(const struct cached_suit *s);
+
+/* Serialises an object's fields without the braces, so that rows can be assembled by concatenation.
+ * Returns NULL if memory runs out. */
+char *json_dump_without_braces(const json_t *object);
+void  json_text_wipe_and_free(char **text); /* Wipes and frees the text. Use with DEFER. */

@@ -1,0 +1,200 @@
+#include "app/litigation/lists/suit_report_figures.h"
+
+#include "app/litigation/lists/determine_suit_stage.h"
+#include "app/litigation/history/loan_debt.h"
+#include "app/litigation/history/suit_progress.h"
+
+const struct figure_definition figure_shapes[SUIT_FIGURES_N] = {
+#define SUIT_FIGURE_SHAPE(constant, name, unit) {name, FIGURE_IN_##unit},
+    SUIT_FIGURES(SUIT_FIGURE_SHAPE)
+#undef SUIT_FIGURE_SHAPE
+};
+
+static int64_t positive_figure_or_absent(int64_t value)
+{
+    return value > 0 ? value : FIGURE_ABSENT;
+}
+
+/* Returns the length of a stage in days, but at least 0: a debt may be paid before the decision
+ * takes effect. */
+static int64_t stage_duration_days(struct date from, struct date to)
+{
+    if (from.year == 0 || to.year == 0) return FIGURE_ABSENT;
+    return days_since_1970_or_zero(to) > days_since_1970_or_zero(from)
+               ? days_since_1970_or_zero(to) - days_since_1970_or_zero(from)
+               : 0;
+}
+
+static void add_decision_figures(const struct loan_history *h, const struct suit_in_history *suit,
+                                 struct date accepted_on, const struct loan_debt *debt,
+                                 struct suit_figures *out)
+{
+    int64_t                 *values = out->values;
+    const struct loan_event *first = suit_last_event_of_kinds(h, suit->reference, ON(DECIDED));
+    const struct date        decided_on =
+        first != NULL ? first->on : suit_summarise_decision(h, suit->reference).on;
+    out->decided_on = decided_on;
+    values[SUIT_FIGURE_DECIDED] = 1;
+    values[SUIT_FIGURE_TRIAL_DAYS] = stage_duration_days(accepted_on, decided_on);
+    if (debt == NULL) return;
+    if (!debt->is_all_sold) values[SUIT_FIGURE_OWED] = positive_figure_or_absent(debt->sums.total);
+    if (debt->is_in_force) {
+        values[SUIT_FIGURE_FORCE_DAYS] = stage_duration_days(decided_on, debt->effective_on);
+        if (!debt->is_enforced_with_shortfall)
+            values[SUIT_FIGURE_COLLECT_DAYS] =
+                stage_duration_days(debt->effective_on, suit->paid_on);
+    }
+    if (suit->part == NULL) return;
+    values[SUIT_FIGURE_AWARDED] = 0;
+    for (size_t pot = 0; pot < OWED_BALANCES; pot++)
+        if (pot != OWED_COURT_FEE) values[SUIT_FIGURE_AWARDED] += suit->part->terms.awarded[pot];
+}
+
+static void set_outstanding_debt_figures(const struct loan_debt *debt, struct suit_figures *out)
+{
+    const bool is_known = debt != NULL && debt->basis != DEBT_UNKNOWN;
+    out->is_open = out->stage < STAGE_PAID || out->stage == STAGE_UNRECORDED;
+    out->open_debt = is_known ? debt->sums.total : FIGURE_ABSENT;
+    out->open_principal = is_known ? debt->sums.balances[OWED_PRINCIPAL] : FIGURE_ABSENT;
+}
+
+int64_t suit_recovered_fen(const struct suit_in_history *suit)
+{
+    int64_t sum = 0;
+    POOL_EACH(receipt, suit->receipts) sum += payment_breakdown_total(receipt->parts);
+    return sum;
+}
+
+enum gz_err suit_figures_calculate(const struct loan_history *h, const struct suit_in_history *suit,
+                                   const struct case_status_known_to_bank *facts, struct date day,
+                                   struct suit_figures *out)
+{
+    const char       *reference = suit->reference;
+    const struct date accepted_on =
+        loan_event_date(suit_last_event_of_kinds(h, reference, ON(ACCEPTED)));
+    int64_t *values = out->values;
+    out->filed_on = loan_event_date(suit_last_event_of_kinds(h, reference, ON(FILED)));
+    const struct case_status at =
+        suit_stage_from_facts(*facts, SUIT_APPROVED, (struct filing_progress_flags){0}, day);
+    out->stage = at.stage;
+    out->detail = at.detail;
+    for (size_t i = 0; i < SUIT_FIGURES_N; i++) values[i] = FIGURE_ABSENT;
+    values[SUIT_FIGURE_SUITS] = values[SUIT_FIGURE_UNPRICED] = 1;
+    if (suit_last_event_of_kinds(h, reference, ON(SUPPLEMENT_DUE)) != NULL)
+        values[SUIT_FIGURE_SUPPLEMENTED] = 1;
+    values[SUIT_FIGURE_RECOVERED] = positive_figure_or_absent(suit_recovered_fen(suit));
+    values[SUIT_FIGURE_FEES] = positive_figure_or_absent(out->fee.paid);
+    values[SUIT_FIGURE_REFUNDS] = positive_figure_or_absent(suit_figures_expected_refund(out, -1));
+    values[SUIT_FIGURE_COSTS] = positive_figure_or_absent(suit->costs);
+    values[SUIT_FIGURE_ACCEPT_DAYS] = stage_duration_days(out->filed_on, accepted_on);
+    out->fee_paid_on = suit->fee_entered.payments.n == 0
+                           ? paid_court_fee_of_suit(h, suit).first_paid_on
+                           : loan_event_date(suit_last_event_of_kinds(h, reference, ON(FEE_PAID)));
+    struct loan_debt  counted;
+    const enum gz_err e =
+        loan_debt_on_day(h, (struct debt_suit_and_party_filter){.suit = reference}, day, &counted);
+    if (e != GZ_CORRUPT) TRY(e);
+    const struct loan_debt *debt = e == GZ_OK ? &counted : NULL;
+    set_outstanding_debt_figures(debt, out);
+    if (facts->milestones.is_decided && !facts->milestones.is_rejected &&
+        !facts->milestones.is_withdrawn)
+        add_decision_figures(h, suit, accepted_on, debt, out);
+    return GZ_OK;
+}
+
+static bool is_suit_filed_later(const struct suit_figures *f, const struct suit_figures *other)
+{
+    const int32_t own = days_since_1970_or_zero(f->filed_on),
+                  earlier = days_since_1970_or_zero(other->filed_on);
+    return earlier != 0 && (own == earlier ? f > other : own > earlier);
+}
+
+static bool is_suit_withdrawn_rejected_or_lost(const struct suit_figures *f)
+{
+    return f->stage == STAGE_WITHDRAWN || f->stage == STAGE_REJECTED || f->stage == STAGE_LOST;
+}
+
+/* Returns whether the later suit claims the same debt as the earlier one. If the earlier suit's
+ * debt was paid before the later suit was filed, the debts are different. */
+static bool is_debt_sued_again(const struct loan_history *h, const struct suit_figures *all,
+                               size_t earlier, size_t later)
+{
+    const struct suit_in_history *suit = &h->suits.all[earlier];
+    if (!is_suit_filed_later(&all[later], &all[earlier]) ||
+        !loan_debt_suits_share_note(h, suit->reference, h->suits.all[later].reference))
+        return false;
+    return is_suit_withdrawn_rejected_or_lost(&all[earlier]) || suit->paid_on.year == 0 ||
+           days_since_1970_or_zero(suit->paid_on) > days_since_1970_or_zero(all[later].filed_on);
+}
+
+static void adjust_figures_for_shared_debt(bool                 is_later_manually_entered,
+                                           struct suit_figures *earlier, struct suit_figures *later)
+{
+    const int32_t filed = days_since_1970_or_zero(later->filed_on),
+                  again = days_since_1970_or_zero(earlier->sued_again_on);
+    if (is_suit_withdrawn_rejected_or_lost(earlier)) {
+        if (!is_later_manually_entered && (again == 0 || filed < again))
+            earlier->sued_again_on = later->filed_on;
+        return;
+    }
+    struct suit_figures *smaller = earlier->open_debt < later->open_debt ? earlier : later;
+    if (earlier->is_open && later->is_open && smaller->open_debt != FIGURE_ABSENT)
+        smaller->open_debt = smaller->open_principal = 0;
+}
+
+/* Returns the index of the newest earlier suit that already claims the debt of the suit at
+ * `suit_index`, or `suit_index` if there is none. A withdrawn, rejected or lost suit counts only if
+ * the later suit is known only from manual entries, and so has no known amount. */
+static size_t find_earlier_suit_covering_debt(const struct loan_history *h,
+                                              const struct suit_figures *all, size_t suit_index)
+{
+    const struct suit_in_history *suits = h->suits.all;
+    size_t                        found = suit_index;
+    for (size_t i = 0; i < h->suits.n; i++)
+        if (!suits[i].is_entered &&
+            (suits[suit_index].is_entered || !is_suit_withdrawn_rejected_or_lost(&all[i])) &&
+            is_debt_sued_again(h, all, i, suit_index) &&
+            (found == suit_index || is_suit_filed_later(&all[i], &all[found])))
+            found = i;
+    return found;
+}
+
+void mark_suits_about_same_debt(const struct loan_history *h, struct suit_figures *all)
+{
+    const struct suit_in_history *suits = h->suits.all;
+    for (size_t k = 0; k < h->suits.n; k++) {
+        for (size_t i = 0; i < h->suits.n; i++)
+            if (is_debt_sued_again(h, all, i, k))
+                adjust_figures_for_shared_debt(suits[k].is_entered, &all[i], &all[k]);
+        size_t covering = k;
+        for (size_t next; (next = find_earlier_suit_covering_debt(h, all, covering)) != covering;)
+            covering = next;
+        all[k].is_covered_by_earlier_suit = covering != k;
+        all[covering].recovered_for_rate += suit_recovered_fen(&suits[k]);
+    }
+}
+
+void suit_figures_set_claimed_amount(struct suit_figures *f, struct money claimed)
+{
+    f->values[SUIT_FIGURE_UNPRICED] = FIGURE_ABSENT;
+    f->values[SUIT_FIGURE_CLAIMED] = money_fen(claimed);
+    f->values[SUIT_FIGURE_REFUNDS] =
+        positive_figure_or_absent(suit_figures_expected_refund(f, money_fen(claimed)));
+    f->values[SUIT_FIGURE_PRICED_RECOVERED] = positive_figure_or_absent(f->recovered_for_rate);
+    /* If this suit failed and the bank sued again, the later suit claims the unpaid rest. To count
+     * that rest once, this suit adds only the amount it recovered to the denominator of the
+     * recovery rate. */
+    f->values[SUIT_FIGURE_RATE_BASE] = f->sued_again_on.year == 0
+                                           ? money_fen(claimed)
+                                           : positive_figure_or_absent(f->recovered_for_rate);
+    if (f->is_covered_by_earlier_suit) f->values[SUIT_FIGURE_RATE_BASE] = FIGURE_ABSENT;
+    if (f->values[SUIT_FIGURE_AWARDED] != FIGURE_ABSENT)
+        f->values[SUIT_FIGURE_TRIED] = money_fen(claimed);
+}
+
+int64_t suit_figures_expected_refund(const struct suit_figures *f, int64_t claimed)
+{
+    if (f->fee.refund_by.year == 0) return 0;
+    return f->stage == STAGE_LOST ? court_fee_refund_for_lost_suit(&f->fee, claimed)
+                                  : court_fee_expected_refund(&f->fee, claimed);
+}

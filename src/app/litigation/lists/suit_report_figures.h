@@ -1,0 +1,84 @@
+/* The figures that one suit contributes to the reports and to the sheet of court fees. */
+#pragma once
+#include "app/litigation/lists/court_fee_status.h"
+#include "litigation/case/case_status.h"
+
+/* The unit of a report figure. For a group of suits, a report sums counts and amounts, but takes
+ * the median of durations in days. */
+enum figure_unit { FIGURE_IN_SUITS, FIGURE_IN_FEN, FIGURE_IN_DAYS };
+
+/* Lists the report figures of a suit as X(constant, name in the API, unit).
+ * data/api/pages/bank/reports.json explains each figure. */
+#define SUIT_FIGURES(X)                                                                            \
+    X(SUITS, "suits", SUITS)                                                                       \
+    X(UNPRICED, "unpriced", SUITS)                                                                 \
+    X(SUPPLEMENTED, "supplemented", SUITS)                                                         \
+    X(DECIDED, "decided", SUITS)                                                                   \
+    X(CLAIMED, "claimed", FEN)                                                                     \
+    X(TRIED, "tried", FEN)                                                                         \
+    X(AWARDED, "awarded", FEN)                                                                     \
+    X(RECOVERED, "recovered", FEN)                                                                 \
+    X(PRICED_RECOVERED, "priced_recovered", FEN)                                                   \
+    X(RATE_BASE, "rate_base", FEN)                                                                 \
+    X(OWED, "owed", FEN)                                                                           \
+    X(FEES, "fees", FEN)                                                                           \
+    X(REFUNDS, "refunds", FEN)                                                                     \
+    X(COSTS, "costs", FEN)                                                                         \
+    X(ACCEPT_DAYS, "accept_days", DAYS)                                                            \
+    X(TRIAL_DAYS, "trial_days", DAYS)                                                              \
+    X(FORCE_DAYS, "force_days", DAYS)                                                              \
+    X(COLLECT_DAYS, "collect_days", DAYS)
+
+enum suit_figure {
+#define SUIT_FIGURE_ENUM(constant, name, unit) SUIT_FIGURE_##constant,
+    SUIT_FIGURES(SUIT_FIGURE_ENUM)
+#undef SUIT_FIGURE_ENUM
+        SUIT_FIGURES_N
+};
+extern const struct figure_definition {
+    const char      *name;
+    enum figure_unit unit;
+} figure_shapes[SUIT_FIGURES_N];
+
+enum { FIGURE_ABSENT = -1 }; /* the figure does not apply to this suit */
+
+struct suit_figures {
+    struct date             filed_on; /* year 0: no court has received the suit */
+    enum suit_stage         stage;
+    enum suit_substage      detail;
+    int64_t                 values[SUIT_FIGURES_N];
+    struct court_fee_status fee;
+    /* The day of the first instance's decision; year 0 if the suit does not count as decided. */
+    struct date             decided_on;
+    /* The date of a court fee payment that only the court has reported, and that staff have not
+     * entered. */
+    struct date             fee_paid_on;
+    /* If the suit failed, the day on which its debt was sued on again; year 0: it was not. */
+    struct date             sued_again_on;
+    /* True if an earlier suit's claim already covers this suit's debt. */
+    bool                    is_covered_by_earlier_suit;
+    /* The numerator of the recovery rate, in fen: what this suit recovered, plus what later suits
+     * about the same debt recovered. 0 if an earlier suit's claim covers this suit's debt. */
+    int64_t                 recovered_for_rate;
+    bool                    is_open; /* the bank still pursues the suit or its debt */
+    /* The outstanding debt and principal, in fen, if the bank still pursues the suit; FIGURE_ABSENT
+     * if unknown. If two such suits claim the same debt, the smaller one has 0, so that totals
+     * count the debt once. */
+    int64_t                 open_debt, open_principal;
+};
+/* Calculates the suit's figures as of `day`. `facts` comes from suit_stage_gather_facts for that
+ * day. The caller must already have set out->fee. */
+enum gz_err suit_figures_calculate(const struct loan_history *h, const struct suit_in_history *suit,
+                                   const struct case_status_known_to_bank *facts, struct date day,
+                                   struct suit_figures *out);
+/* Returns the total of the money recovered under the suit, in fen. */
+int64_t     suit_recovered_fen(const struct suit_in_history *suit);
+/* Marks the suits that are about the same debt, so that reports count the debt once. `all` has the
+ * figures of each suit in the history `h`. */
+void        mark_suits_about_same_debt(const struct loan_history *h, struct suit_figures *all);
+/* Fills in the figures that depend on the sum claimed, which the loan's history does not
+ * contain. */
+void        suit_figures_set_claimed_amount(struct suit_figures *f, struct money claimed);
+/* Returns the outstanding fee refund in fen: 0 if there is none, and -1 if its amount is unknown.
+ * Pass a negative `claimed` if the sum claimed is unknown. */
+int64_t     suit_figures_expected_refund(const struct suit_figures *f, int64_t claimed);

@@ -1,0 +1,71 @@
+/* The next step that the to-do page offers for an item: a sentence on the state of the bank's work,
+ * one action, and the page for that action. Drafts and approvals change the next step, but not the
+ * item or its deadline. */
+#pragma once
+#include "litigation/daily_todo_list.h"
+
+enum todo_link_target {
+    PLACE_LOAN,  /* the loan's page, at this deadline */
+    PLACE_DRAFT, /* the preview of the loan's draft */
+    PLACE_SUIT,  /* the suit's page, or the loan's if there is no suit */
+    /* The suit's page, or the loan's if there is no suit, scrolled to this deadline. */
+    PLACE_DAYS,
+    PLACE_PROGRESS, /* the suit's page, at the case's progress */
+    PLACE_MOTION,   /* the suit's page, at the form for the item's motion */
+    PLACE_CASE,     /* the case on the page of filings */
+    PLACE_REVIEW,   /* the draft in the reviewer's queue */
+    /* The page for writing letters. The step's field `page` names the kind of letter. */
+    PLACE_LETTER,
+    /* The loan's item in a worklist. The step's field `page` is the worklist's URL. */
+    PLACE_WORKLIST,
+    PLACE_PAGE /* The fixed URL in the step's field `page`. */
+};
+struct todo_next_step {
+    const char           *key;
+    /* A sentence on the state of the bank's work; NULL: use the deadline's own to-do text. */
+    const char           *status_text;
+    const char           *button_label;
+    enum todo_link_target link_target;
+    const char           *page;  /* the page for handling many items at once; NULL: none */
+    const char           *title; /* the title of a task's row */
+};
+
+/* Names the predefined next steps of to-do items for deadlines. Other items take their next step
+ * from a suit's task. */
+enum todo_next_step_id {
+    NEXT_SUE,
+    NEXT_EDIT,
+    NEXT_SENDING,
+    NEXT_AWAIT_REVIEW,
+    NEXT_DECIDE,
+    NEXT_WAIVED,
+    NEXT_CONFIRM_WAIVER,
+    NEXT_CALL,
+    NEXT_ASK_GUARANTOR,
+    NEXT_LETTER_UNDER_PLAN,
+    NEXT_SUIT_UNDER_PLAN,
+    NEXT_PROVE_DEMAND,
+    NEXT_UNKNOWN_GUARANTEE,
+    NEXT_HELD,
+    NEXT_HELD_DEBTOR,
+    NEXT_HELD_GUARANTOR,
+    NEXT_SUPPLEMENTED,
+    NEXT_FEE_SENT,
+    NEXT_ASK_COURT,
+    NEXT_CHOOSE_ATTENDEE,
+    NEXT_ATTENDED,
+    NEXT_CLASH,
+    NEXT_APPEAL,
+    NEXT_WRITE_MOTION,
+    NEXT_MOTION_DRAFTED,
+    NEXT_MOTION_IN_REVIEW,
+    NEXT_MOTION_SENDING,
+    NEXT_RENEWAL_ASKED,
+    NEXT_INSTALMENT,
+    NEXT_UNCOUNTED,
+    NEXT_OF_SUIT,
+    NEXT_OF_LOAN,
+    NEXT_STEPS
+};
+const struct todo_next_step *todo_next_step_by_id(enum todo_next_step_id name);
+const struct todo_next_step *todo_next_step_for_task_kind(enum daily_todo_kind kind);

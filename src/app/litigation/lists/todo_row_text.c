@@ -1,0 +1,129 @@
+#include "app/litigation/lists/todo_row_text.h"
+
+#include <string.h>
+
+static const char *todo_row_text_at(const struct todo_display_row *r, size_t offset)
+{
+    return todo_list_text_at(r->list, offset);
+}
+
+static enum gz_err add_date_text(struct date d, struct date today, struct buf *out)
+{
+    if (d.year != today.year) TRY(buf_addf(out, "%d年", d.year));
+    return buf_addf(out, "%d月%d日", d.month, d.day);
+}
+
+static enum gz_err describe_consequence(const struct todo_display_row *r, struct buf *out)
+{
+    const struct todo_item *d = r->first_item;
+    const char             *loss = todo_row_text_at(r, d->text.consequence);
+    if (d->is_held || (d->is_pending_task && loss[0] == 0)) return GZ_OK;
+    if (d->next_step == todo_next_step_by_id(NEXT_UNCOUNTED))
+        return buf_add_all(out, todo_row_text_at(r, d->text.action), "，否则", loss, "。");
+    if (strcmp(d->code, "hearing") == 0) return buf_add_all(out, loss, "。");
+    if (date_to_days(d->due_on) >= date_to_days(r->list->today))
+        return buf_add_all(out, "逾期则", loss, "。");
+    if (!d->is_doubtful) return buf_add_all(out, "期限已过：", loss, "。");
+    TRY(buf_add_str(out, "按从严口径期限已过，仍可争取"));
+    if (r->n == 1 && d->latest.year != 0) {
+        TRY(buf_add_str(out, "至"));
+        TRY(add_date_text(d->latest, r->list->today, out));
+    }
+    return buf_add_all(out, "；否则", loss, "。");
+}
+
+static enum gz_err describe_rights_expired_if_suit_ends(const struct todo_display_row *r,
+                                                        struct buf                    *out)
+{
+    size_t rights = 0;
+    for (size_t i = 0; i < r->n; i++) rights += r->first_item[i].rights_at_risk_n;
+    if (rights == 0) return GZ_OK;
+    return buf_addf(out, "如%s撤诉或被驳回起诉，%zu 项权利的期限已届满。",
+                    r->n == 1 ? "本案" : "这些案件", rights);
+}
+
+static enum gz_err describe_court_delay(const struct todo_display_row *r, const char *court,
+                                        struct buf *out)
+{
+    const struct todo_item *d = r->first_item;
+    TRY(buf_add_all(out, court[0] == 0 ? "法院" : court, "的期限为"));
+    TRY(add_date_text(d->due_on, r->list->today, out));
+    return buf_add_all(out, "，尚无进展。请", todo_row_text_at(r, d->text.action), "；",
+                       todo_row_text_at(r, d->text.consequence), "。");
+}
+
+enum gz_err todo_row_describe(const struct todo_display_row *r, struct buf *out)
+{
+    const struct todo_item *d = r->first_item;
+    const char             *where = r->n == 1 ? todo_row_text_at(r, d->text.details) : "";
+    if (d->is_pending_task && d->task < DAY_TASK_KINDS)
+        return buf_add_all(out, where, d->next_step->status_text,
+                           daily_todo_consequence_text(d->task));
+    if (d->group == TODOS_COURT) return describe_court_delay(r, where, out);
+    if (where[0] != 0) TRY(buf_add_all(out, where, "。"));
+    if (d->next_step->status_text != NULL) TRY(buf_add_str(out, d->next_step->status_text));
+    else TRY(buf_add_all(out, todo_row_text_at(r, d->text.action), "。"));
+    TRY(describe_consequence(r, out));
+    return describe_rights_expired_if_suit_ends(r, out);
+}
+
+/* Returns true if the viewer may not perform the row's action. Reviewers see the officers' work,
+ * but are not offered actions that would be refused. */
+static bool viewer_may_not_act_on_row(const struct todo_display_row *r)
+{
+    const struct todo_next_step *step = r->first_item->next_step;
+    if (account_role_allows(r->list->viewer, ACT_SUIT_DRAFT)) return false;
+    return step->link_target == PLACE_LETTER || step->link_target == PLACE_DRAFT ||
+           step->link_target == PLACE_MOTION || step == todo_next_step_by_id(NEXT_MOTION_DRAFTED) ||
+           step == todo_next_step_for_task_kind(DAY_SUPPLEMENT) ||
+           step == todo_next_step_for_task_kind(DAY_HAND_IN) ||
+           step == todo_next_step_for_task_kind(DAY_REDRAFT) ||
+           step == todo_next_step_for_task_kind(DAY_REVISE) ||
+           step == todo_next_step_for_task_kind(DAY_COMPLETE);
+}
+
+const char *todo_row_button_label(const struct todo_display_row *r)
+{
+    const struct todo_item *d = r->first_item;
+    if (viewer_may_not_act_on_row(r)) return "查看";
+    return d->next_step->link_target == PLACE_MOTION ? d->motion->button_label
+                                                     : d->next_step->button_label;
+}
+
+static enum gz_err append_letters_page_url(const struct todo_display_row *r, struct buf *out)
+{
+    if (r->n > TODO_LETTERS_MAX) return GZ_OK;
+    for (size_t i = 0; i < r->n; i++)
+        TRY(buf_add_all(out, i == 0 ? "/notices?loans=" : ",",
+                        todo_row_text_at(r, r->first_item[i].text.loan)));
+    return buf_add_all(out, "&kind=", r->first_item->next_step->page);
+}
+
+enum gz_err todo_row_append_action_url(const struct todo_display_row *r, struct buf *out)
+{
+    const struct todo_item     *d = r->first_item;
+    const enum todo_link_target place = d->next_step->link_target;
+    const char *loan = todo_row_text_at(r, d->text.loan), *suit = todo_row_text_at(r, d->text.suit);
+    if (place == PLACE_LETTER && !viewer_may_not_act_on_row(r))
+        return append_letters_page_url(r, out);
+    if (r->n > 1 || place == PLACE_PAGE)
+        return place == PLACE_LETTER || d->next_step->page == NULL
+                   ? GZ_OK
+                   : buf_add_str(out, d->next_step->page);
+    if (place == PLACE_WORKLIST) return buf_add_all(out, d->next_step->page, "?item=", loan);
+    if (place == PLACE_DRAFT) return buf_add_all(out, "/suits/", loan);
+    if (place == PLACE_PROGRESS && suit[0] == 0) return buf_add_str(out, d->next_step->page);
+    if (place == PLACE_MOTION && !viewer_may_not_act_on_row(r))
+        return buf_add_all(out, "/suits/", suit, "?motion=", motion_kind_code(d->motion->kind));
+    if (place == PLACE_PROGRESS || place == PLACE_MOTION)
+        return buf_add_all(out, "/suits/", suit, "?view=course",
+                           strcmp(d->code, "part_due") == 0 ? "&enter=judgment" : "");
+    if (place == PLACE_LOAN || place == PLACE_LETTER || suit[0] == 0)
+        return buf_add_all(out, "/loans/", loan, "?right=", d->code);
+    if (place == PLACE_DAYS) return buf_add_all(out, "/suits/", suit, "?right=", d->code);
+    return buf_add_all(out,
+                       place == PLACE_SUIT   ? "/suits/"
+                       : place == PLACE_CASE ? "/filings?case="
+                                             : "/review?suit=",
+                       suit);
+}

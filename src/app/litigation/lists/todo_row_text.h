@@ -1,0 +1,21 @@
+/* The text, button label and link of a row on the to-do page. A row shows one to-do item, or
+ * several alike items. */
+#pragma once
+#include "app/litigation/lists/todo_list.h"
+
+enum { TODO_LETTERS_MAX = 50 /* the most loans in one link to the page of letters */ };
+
+struct todo_display_row {
+    const struct todo_list *list;
+    const struct todo_item *first_item;
+    size_t                  n;
+};
+
+/* Appends the row's text: the state of the bank's work, and the consequence of missing the
+ * deadline. */
+enum gz_err todo_row_describe(const struct todo_display_row *r, struct buf *out);
+/* Returns the label of the row's button. */
+const char *todo_row_button_label(const struct todo_display_row *r);
+/* Appends the URL of the page for the row's action. Appends nothing if the row's items must be
+ * handled one by one. */
+enum gz_err todo_row_append_action_url(const struct todo_display_row *r, struct buf *out);

@@ -1,0 +1,337 @@
+/* The motion to freeze assets (财产保全) or renew a freeze. LAW 民事诉讼法#103 #105
+ * 财产保全规定#18 */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/history/debt_json.h"
+#include "app/litigation/motion/kinds/motion_builder.h"
+#include "base/refusal.h"
+#include "host/json_object_builder.h"
+#include "host/json_path.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+
+enum {
+    /* The most characters that courts accept in the description of one asset */
+    ASSET_CHARACTERS_MAX = 500,
+    ASSETS_MAX = 100,
+    RENEWAL_OFFER_DAYS = 60, /* renewal is preselected this long before a freeze ends */
+};
+
+static const struct form_field amount_field = {"amount", "保全金额", TYPED_MONEY,
+                                               .hint = "以请求的范围为限。"};
+/* The form has one field per kind of asset, because the kind decides whether a freeze lasts one,
+ * two or three years. */
+static const struct form_field asset_fields[] = {
+    {"deposit", "存款", TYPED_LINES, .is_optional = true, .hint = "每行一项：户名、开户行、账号。"},
+    {"movable", "动产", TYPED_LINES, .is_optional = true,
+     .hint = "每行一项：所有人、名称、所在地。"},
+    {"other", "不动产、股权和其他财产", TYPED_LINES, .is_optional = true,
+     .hint = "每行一项：所有人、坐落或名称、权证号。"},
+};
+static const struct form_choice renewals[] = {{"续行", "yes"}, {"不续行", ""}, {0}};
+
+/* --- assets that the court has already frozen ------------------------------------------------- */
+
+/* Returns the asset's latest freeze, or NULL if that freeze belongs to another suit. A freeze
+ * obtained before any suit was filed counts as this suit's. */
+static const struct loan_event *latest_freeze_of_asset(const struct motion_builder *d,
+                                                       const char                  *asset_key)
+{
+    const struct loan_event *last = NULL;
+    POOL_EACH(e, d->context->history->events)
+        if (e->kind == EVENT_PRESERVED && bytes_equal_c_string(e->asset, asset_key) &&
+            loan_event_days_since_1970(e) >= loan_event_days_since_1970(last))
+            last = e;
+    return last != NULL && (last->suit.n == 0 ||
+                            bytes_equal_c_string(last->suit, d->context->suit->reference))
+               ? last
+               : NULL;
+}
+
+/* Returns the asset's number from a key such as "S20260302-0001/2", or 0 if staff have entered the
+ * asset by name. */
+static json_int_t asset_number_of_key(const struct motion_builder *d, const char *key)
+{
+    const size_t n = strlen(d->context->suit->reference);
+    if (strncmp(key, d->context->suit->reference, n) != 0 || key[n] != '/') return 0;
+    const long long number = strtoll(key + n + 1, NULL, 10);
+    return number > 0 && number <= 9999 ? number : 0;
+}
+
+static json_t *frozen_asset_json(const struct motion_builder *d, const struct deadline *deadline,
+                                 const struct loan_event *freeze)
+{
+    const json_int_t number = asset_number_of_key(d, deadline->asset);
+    char             key[24];
+    (void)snprintf(key, sizeof key, "%lld", (long long)number);
+    json_t *name = json_object_get(json_object_get(d->file.assets, key), "name");
+    return JSON_OBJECT_OF(
+        PUT("number", number), PUT("has_ended", motion_is_date_before_today(d, deadline->latest)),
+        PUT("name", name != NULL ? json_incref(name) : json_string(deadline->asset_name)),
+        PUT("kind", event_choices[freeze->choice].json_value),
+        PUT("ask_by", json_of_date_or_null(deadline->last)),
+        PUT("until", json_of_date_or_null(deadline->latest)));
+}
+
+/* Lists the suit's frozen assets as a new array [{"number", "has_ended", "name", "kind", "ask_by",
+ * "until"}]. */
+static enum gz_err list_frozen_assets(const struct motion_builder *d, json_t **out)
+{
+    DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
+    TRY(deadline_rows_calculate(d->context->history, d->context->today, NULL, &rows));
+    *out = json_array();
+    POOL_EACH(row, rows) {
+        const struct loan_event *measure =
+            row->code == LAST_DAY_RENEW ? latest_freeze_of_asset(d, row->asset) : NULL;
+        if (measure != NULL) json_array_append_new(*out, frozen_asset_json(d, row, measure));
+    }
+    return GZ_OK;
+}
+
+/* --- building the motion's form --------------------------------------------------------------- */
+
+static json_t *describe_renewal_deadline(const struct motion_builder *d, const json_t *asset)
+{
+    const struct date                     until = json_member_date(asset, "until");
+    const struct date                     ask_by = json_member_date(asset, "ask_by");
+    const struct formatted_amount_or_date end = format_date_for_display(until),
+                                          last = format_date_for_display(ask_by);
+    if (motion_is_date_before_today(d, until))
+        return json_sprintf("已于%s到期，不能续行：请作为新的财产另行申请。", end.text);
+    if (motion_is_date_before_today(d, ask_by))
+        return json_sprintf(
+            "%s到期，本应在%s前申请：请立即联系法院，未能及时续行的后果由本行承担。", end.text,
+            last.text);
+    return json_sprintf("%s到期，最迟%s申请续行（到期七日前）。", end.text, last.text);
+}
+
+/* Returns the form key for renewing this asset's freeze. An asset without a number is identified by
+ * its position. */
+static json_t *freeze_renewal_field_name(const json_t *asset, size_t asset_index)
+{
+    const json_int_t number = json_member_int(asset, "number");
+    return number > 0 ? json_sprintf("renew_%lld", (long long)number)
+                      : json_sprintf("renew_entered_%zu", asset_index + 1);
+}
+
+static enum gz_err add_freeze_renewal_form_field(struct motion_builder *d, const json_t *asset,
+                                                 size_t asset_index)
+{
+    DEFER(json_unref)
+    json_t *key = freeze_renewal_field_name(asset, asset_index),
+           *hint = describe_renewal_deadline(d, asset);
+    const struct date       until = json_member_date(asset, "until");
+    const int64_t           left = until.year == 0 ? 0
+                                                   : days_since_1970_or_zero(until) -
+                                               days_since_1970_or_zero(d->context->today);
+    const struct form_field field = {json_string_value(key), json_member_str(asset, "name"),
+                                     TYPED_CHOICE,           .is_optional = true,
+                                     .choices = renewals,    .hint = json_string_value(hint)};
+    return motion_add_form_field(d, &field, renewals[left < 0 || left > RENEWAL_OFFER_DAYS].word);
+}
+
+static enum gz_err build_preservation_form(struct motion_builder *d)
+{
+    const json_t *asset;
+    size_t        i;
+    TRY(motion_check_suit_not_ended(d));
+    if (loan_event_has_choice_value(motion_latest_suit_event(d, ON(ENFORCEMENT_ENDED)),
+                                    ENFORCEMENT_END_PAID))
+        return refuse(d->why, GZ_CONFLICT, "本案已执行完毕，无需保全");
+    TRY(motion_depend_on_repayments(d));
+    TRY(list_frozen_assets(d, &d->kind_data));
+    motion_depend_on_fact(d, "法院现有的请求",
+                          json_incref(json_object_get(d->file.claim, "amount")));
+    motion_depend_on_fact(d, "法院保全的财产", json_incref(d->kind_data));
+    json_object_set_new(
+        d->form, "says",
+        json_string(json_array_size(d->kind_data) > 0
+                        ? "可以申请续行保全，也可以申请保全其他财产。"
+                        : "申请法院查封、扣押、冻结被告的财产。银行可以请求不提供担保。"));
+    TRY(motion_add_form_field(d, &amount_field, json_member_str(d->file.claim, "amount")));
+    json_array_foreach(d->kind_data, i, asset) TRY(add_freeze_renewal_form_field(d, asset, i));
+    for (i = 0; i < COUNT_OF(asset_fields); i++)
+        TRY(motion_add_form_field(d, &asset_fields[i], NULL));
+    return GZ_OK;
+}
+
+/* --- writing the motion's text ---------------------------------------------------------------- */
+
+struct assets_to_freeze {
+    json_t    *filing_assets; /* The array of assets for the structured filing data. */
+    /* The lines of text for the request to freeze new assets, and for the request to renew
+     * freezes. */
+    json_t    *new_lines, *renewal_lines;
+    json_int_t next_number; /* the next free asset number */
+};
+static void assets_to_freeze_fini(struct assets_to_freeze *t)
+{
+    json_decref(t->filing_assets);
+    json_decref(t->new_lines);
+    json_decref(t->renewal_lines);
+}
+
+/* Adds an asset to the filing data; the number 0 means a new asset. Returns the asset's line of
+ * text for the motion, which includes the number because the court identifies assets by it. */
+static json_t *add_asset_to_freeze(struct assets_to_freeze *assets, json_int_t number,
+                                   const char *name, const char *kind)
+{
+    json_t *is_renewal = number > 0 ? json_true() : NULL;
+    if (number == 0) number = assets->next_number++;
+    json_array_append_new(assets->filing_assets,
+                          json_pack("{s:I, s:s, s:s, s:o*}", "number", number, "name", name, "kind",
+                                    kind, "is_renewal", is_renewal));
+    return json_sprintf("%lld. %s", (long long)number, name);
+}
+
+static enum gz_err add_freeze_renewals(struct motion_builder *d, struct assets_to_freeze *assets)
+{
+    const json_t *asset;
+    size_t        i;
+    json_array_foreach(d->kind_data, i, asset) {
+        const json_int_t number = json_member_int(asset, "number");
+        if (number >= assets->next_number) assets->next_number = number + 1;
+    }
+    json_array_foreach(d->kind_data, i, asset) {
+        DEFER(json_unref)
+        json_t *key = freeze_renewal_field_name(asset, i),
+               *time = describe_renewal_deadline(d, asset);
+        const char *name = json_member_str(asset, "name");
+        if (json_object_get(d->values, json_string_value(key)) == NULL) continue;
+        if (motion_is_date_before_today(d, json_member_date(asset, "until")))
+            return refuse_all(d->why, GZ_MALFORMED, name, json_string_value(time));
+        json_t *text = add_asset_to_freeze(assets, json_member_int(asset, "number"), name,
+                                           json_member_str(asset, "kind"));
+        json_array_append_new(assets->renewal_lines, json_pack("{s:o, s:O}", "text", text, "until",
+                                                               json_object_get(asset, "until")));
+        motion_add_key_figure_for_review(d, "续行", NULL, json_incref(text));
+        motion_add_reviewer_warning(d, json_sprintf("%s：%s", name, json_string_value(time)));
+    }
+    return GZ_OK;
+}
+
+static size_t count_utf8_characters(const char *text)
+{
+    size_t n = 0;
+    for (; *text != 0; text++) n += (*text & 0xc0) != 0x80;
+    return n;
+}
+
+static enum gz_err add_new_assets_to_freeze(struct motion_builder *d, const struct form_field *f,
+                                            struct assets_to_freeze *assets)
+{
+    DEFER(json_unref) json_t *names = strip_final_punctuation(json_object_get(d->values, f->key));
+    JSON_EACH(name, names) {
+        if (count_utf8_characters(json_string_value(name)) > ASSET_CHARACTERS_MAX)
+            return refuse_all(d->why, GZ_MALFORMED, "“", f->label,
+                              "”每项最多 500 个字：请精简内容");
+        json_t *text = add_asset_to_freeze(assets, 0, json_string_value(name), f->key);
+        json_array_append_new(assets->new_lines, text);
+        motion_add_key_figure_for_review(d, f->label, NULL, json_incref(text));
+    }
+    return GZ_OK;
+}
+
+/* Returns the total repaid since the cutoff date of the claim that the court has. */
+static struct money paid_since_claim_cutoff(const struct motion_builder *d)
+{
+    const json_t *elements = json_object_get(d->file.claim, "elements");
+    struct date   last = d->day;
+    (void)(date_decode(json_member_bytes(elements, "interest_until"), &last) == GZ_OK);
+    return motion_paid_since(d, iso_date_text_of(date_of_days(date_to_days(last) + 1)).text);
+}
+
+/* Rejects an excessive amount to freeze, because an applicant who freezes too much owes damages
+ * (民诉法108). The limit is the higher of the claim and today's debt. After a judgment the limit is
+ * today's debt. */
+static enum gz_err check_amount_to_freeze(struct motion_builder *d, struct money amount)
+{
+    const int64_t                claimed = money_fen(json_member_money(d->file.claim, "amount"));
+    const char                  *suit = d->context->suit->reference;
+    const struct optional_amount owed =
+        debt_total_owed_on_day(d->context->history, suit, d->context->today);
+    const bool is_judged = owed.is_known && suit_has_known_decision(d->context->history, suit);
+    const struct money paid = paid_since_claim_cutoff(d);
+    const struct money most =
+        is_judged || money_fen(owed.sum) > claimed ? owed.sum : money_of_fen(claimed);
+    if (money_cmp(amount, most) > 0)
+        return refuse_all(d->why, GZ_MALFORMED, "“保全金额”超过请求范围：最多",
+                          format_yuan_for_display(most).text);
+    if (money_fen(paid) > 0)
+        motion_add_reviewer_warning(
+            d, json_sprintf("法院现有的请求尚未扣除此后归还的%s：超额保全的，本行须赔偿损失。",
+                            format_yuan_for_display(paid).text));
+    return GZ_OK;
+}
+
+/* Returns a new object with the amount to freeze and the template fields that describe the debt
+ * (used by the section OWED of motion-texts.txt). */
+static json_t *debt_template_fields(const struct motion_builder *d, const json_t *freeze_amount)
+{
+    const struct operative_part *part =
+        loan_history_suit_by_reference(d->context->history, d->context->suit->reference)->part;
+    const struct optional_amount owed =
+        debt_total_owed_on_day(d->context->history, d->context->suit->reference, d->day);
+    if (part != NULL && owed.is_known)
+        return JSON_OBJECT_OF(PUT("amount", freeze_amount),
+                              PUT("decision", decided_by_labels[part->document_kind]),
+                              PUT("total", owed.sum), PUT("counted_until", d->day));
+    return JSON_OBJECT_OF(
+        PUT("amount", freeze_amount),
+        PUT_IF_ANY("total", json_member_as_const(d->file.claim, "amount")),
+        PUT_IF_ANY("counted_until",
+                   json_incref(json_path_get(d->file.claim, "elements/interest_until"))),
+        PUT("paid", paid_since_claim_cutoff(d)));
+}
+
+static enum gz_err add_preservation_documents(struct motion_builder         *d,
+                                              const struct assets_to_freeze *assets,
+                                              const json_t                  *amount)
+{
+    DEFER(json_unref) json_t *facts = debt_template_fields(d, amount);
+    TRY(json_put(facts, "things", json_incref(assets->new_lines)));
+    TRY(json_put(facts, "renewed", json_incref(assets->renewal_lines)));
+    if (json_array_size(assets->new_lines) > 0)
+        TRY(motion_add_templated_document(d, "preservation_request", "forms/motion-preservation",
+                                          json_incref(facts)));
+    if (json_array_size(assets->renewal_lines) == 0) return GZ_OK;
+    return motion_add_templated_document(d, "preservation_request", "forms/motion-renewal",
+                                         json_incref(facts));
+}
+
+static enum gz_err write_preservation_motion(struct motion_builder *d)
+{
+    DEFER(assets_to_freeze_fini)
+    struct assets_to_freeze               t = {json_array(), json_array(), json_array(),
+                                               court_case_file_next_item_number(d->file.assets)};
+    json_t                               *amount = json_object_get(d->values, "amount");
+    const struct formatted_amount_or_date yuan =
+        format_yuan_for_display(json_member_money(d->values, "amount"));
+    motion_add_key_figure_for_review(d, "保全金额", NULL, json_string(yuan.text));
+    TRY(check_amount_to_freeze(d, json_member_money(d->values, "amount")));
+    TRY(add_freeze_renewals(d, &t));
+    for (size_t i = 0; i < COUNT_OF(asset_fields); i++)
+        TRY(add_new_assets_to_freeze(d, &asset_fields[i], &t));
+    const size_t n = json_array_size(t.filing_assets);
+    if (n == 0)
+        return refuse(d->why, GZ_MALFORMED, "未填写需保全的财产：请至少填写一项，或选择一项续行");
+    if (n > ASSETS_MAX) return refuse(d->why, GZ_MALFORMED, "每次最多 100 项财产：请分次申请");
+    const char *verb = json_array_size(t.new_lines) == 0       ? "续行保全"
+                       : json_array_size(t.renewal_lines) == 0 ? "保全"
+                                                               : "保全和续行保全";
+    json_object_set_new(d->text, "says",
+                        json_sprintf("%s %zu 项财产，以%s为限", verb, n, yuan.text));
+    json_object_set(d->text, "amount", amount);
+    motion_set_filing_field(d, "amount", json_incref(amount));
+    motion_set_filing_field(d, "things", json_incref(t.filing_assets));
+    if (d->file.is_motion_pending[MOTION_PRESERVATION])
+        motion_add_reviewer_warning(
+            d, json_string("法院尚未答复上一份保全申请：请勿就同一财产重复申请。"));
+    return add_preservation_documents(d, &t, amount);
+}
+
+const struct motion_kind_definition preservation_rules = {
+    "preservation", "财产保全申请书", "申请财产保全或续行保全", build_preservation_form,
+    write_preservation_motion};

@@ -1,0 +1,400 @@
+/* The application to start or resume enforcement (申请执行). LAW 民事诉讼法#247 #250
+ * 民诉解释#517 */
+#include <string.h>
+
+#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/history/loan_history_json.h"
+#include "app/litigation/history/suit_judgment_state.h"
+#include "app/litigation/judged/enforcement_requests.h"
+#include "app/litigation/motion/kinds/enforcement_attachments.h"
+#include "app/litigation/motion/kinds/enforcement_calculation_sheet.h"
+#include "base/refusal.h"
+#include "base/wiped_buf.h"
+#include "host/json_object_builder.h"
+#include "host/json_path.h"
+#include "host/json_ref.h"
+#include "litigation/case/requested_settlement_plan.h"
+
+#define ACCOUNT_ADVICE                                                                             \
+    "未设置收款账户，法院发还执行款前须另行确认：请复核人在“诉讼设置”中填写“收款账户”后，再起草申请。"
+
+/* Returns the event by which the court ended enforcement for lack of assets, or NULL. */
+static const struct loan_event *find_enforcement_end_for_no_assets(const struct motion_builder *d)
+{
+    const struct loan_event *last =
+        motion_latest_suit_event(d, ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED));
+    return loan_event_has_choice_value(last, ENFORCEMENT_END_NO_ASSETS) ? last : NULL;
+}
+
+static enum gz_err check_enforceable(struct motion_builder              *d,
+                                     const struct judgment_debt_summary *debt)
+{
+    const struct loan_event *last =
+        motion_latest_suit_event(d, ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED));
+    if (debt->is_paid) return refuse(d->why, GZ_CONFLICT, "已全部履行，无需执行");
+    if (debt->calculated.is_enforced_with_shortfall)
+        return refuse(d->why, GZ_CONFLICT, "本案已执行完毕：款项未到账的，请向法院领款");
+    if (d->context->history->plan.standing.state == INSTALMENT_PLAN_RUNNING)
+        return refuse(d->why, GZ_CONFLICT, "和解方案履行中：借款人违约后方可申请执行");
+    /* Once the claim is sold, the right to enforce the judgment is the buyer's. LAW 民法典#547 */
+    if (debt->calculated.is_sold)
+        return refuse(d->why, GZ_CONFLICT,
+                      "本案债权已转让：应由受让人申请执行；已转回的，请先补录贷款状态");
+    if (d->file.motion_received_on[MOTION_ENFORCEMENT].year != 0 && last == NULL)
+        return refuse(d->why, GZ_CONFLICT, "执行申请已提交：请等待法院办理");
+    if (loan_event_kind_is_in(last, ON(ENFORCEMENT)))
+        return refuse(d->why, GZ_CONFLICT, "已申请执行：如有新的财产线索，请告知执行法官");
+    if (!debt->calculated.is_in_force)
+        return refuse(d->why, GZ_CONFLICT, "裁判尚未生效：生效且付款期限届满后，方可申请执行");
+    if (days_since_1970_or_zero(d->context->today) < days_since_1970_or_zero(debt->enforce_from))
+        return refuse_all(d->why, GZ_CONFLICT, "付款期限尚未届满：",
+                          format_date_for_display(debt->enforce_from).text, "起可以申请执行");
+    if (debt->operative_part == NULL)
+        return refuse(d->why, GZ_CONFLICT, "判项尚未登记：请先在“判决”中对照裁判文书登记");
+    if (debt->suit->part_due_on.year != 0)
+        return refuse(d->why, GZ_CONFLICT, "法院的判项有变更：请先在“判决”中核对并重新登记");
+    if (debt->calculated.sums.lacks_late_penalty_figures && debt->owed.overdue == 0)
+        return refuse(d->why, GZ_CONFLICT,
+                      "调解书的违约责任尚未登记：请先更正登记，填写逾期违约金或逾期利率");
+    if (json_array_size(debt->orders) == 0)
+        return refuse(d->why, GZ_CONFLICT, "裁判未支持本行任何款项，无需执行");
+    return GZ_OK;
+}
+
+static bool is_enforcement_respondent(const struct judgment_debtor *party)
+{
+    return party->judged.liability != LIABLE_NONE && !party_has_paid_liability_cap(party);
+}
+
+/* Refuses the application if every respondent has died or been deregistered, because nothing is
+ * enforced against such a party. A draft becomes outdated when another respondent dies or is
+ * deregistered. LAW 变更追加规定#10 */
+static enum gz_err check_respondents(struct motion_builder *d)
+{
+    DEFER(json_unref) json_t *gone = json_array();
+    bool                      has_living = false;
+    POOL_EACH(one, d->debt.liable) {
+        if (!is_enforcement_respondent(one)) continue;
+        if (one->ceased_on.year == 0) has_living = true;
+        else json_array_append_new(gone, json_string(one->name));
+    }
+    const bool has_gone = json_array_size(gone) > 0;
+    motion_depend_on_fact(d, "被申请人", has_gone ? motion_join_texts(gone, NULL, "、") : NULL);
+    if (has_living || !has_gone) return GZ_OK;
+    return refuse(
+        d->why, GZ_CONFLICT,
+        "被执行人已死亡或注销：须以其遗产管理人、继承人或权利义务承受人为被申请人，请由律师起草");
+}
+
+/* Adds a warning about the deadline for applying for enforcement. A late application is not
+ * blocked, because a court accepts it unless the debtor objects (民诉解释481). */
+static enum gz_err warn_of_enforcement_deadline(struct motion_builder *d)
+{
+    DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
+    TRY(deadline_rows_calculate(d->context->history, d->context->today, NULL, &rows));
+    POOL_EACH(row, rows)
+        if (row->code == LAST_DAY_ENFORCE && strcmp(row->suit, d->context->suit->reference) == 0)
+            motion_add_reviewer_warning(d, motion_describe_deadline("", row));
+    return GZ_OK;
+}
+
+/* Returns the information on debtors' assets that staff have entered, as a new JSON string with one
+ * lead per line. */
+static json_t *format_asset_leads(const struct judgment_debt_summary *debt)
+{
+    DEFER(json_unref) json_t *lines = json_array();
+    POOL_EACH(e, debt->suit->entries)
+        if (judgment_entry_is_in_force(e, ENTRY_IS_ASSET_LEAD))
+            json_array_append_new(lines, json_sprintf("%s：%s", e->party_name, e->asset_lead));
+    return motion_join_texts(lines, NULL, "\n");
+}
+
+static enum gz_err build_enforcement_form(struct motion_builder *d)
+{
+    const bool              is_resumed = find_enforcement_end_for_no_assets(d) != NULL;
+    const struct form_field field = {"property",
+                                     "财产线索",
+                                     TYPED_LINES,
+                                     .is_optional = !is_resumed,
+                                     MOTION_PAGES,
+                                     .hint = is_resumed ? "每行一项。恢复执行须有新发现的财产。"
+                                                        : "每行一项。不掌握的可不填，由法院查询。"};
+    const enum gz_err       e = judgment_debt_summary_read(d->context->l, d->context->loaded,
+                                                           d->context->history, d->day, &d->debt);
+    if (e == GZ_MISSING)
+        return refuse(d->why, GZ_CONFLICT, "尚无判决书或调解书：文书作出并生效后，方可申请执行");
+    TRY(e);
+    TRY(check_enforceable(d, &d->debt));
+    TRY(check_respondents(d));
+    TRY(motion_depend_on_repayments(d));
+    motion_depend_on_fact(d, "判项或者收回的钱", json_incref(d->debt.orders));
+    motion_depend_on_fact(d, "裁判生效的日期", json_of_date(d->debt.calculated.effective_on));
+    const struct loan_event *ended = motion_latest_suit_event(d, ON(ENFORCEMENT_ENDED));
+    motion_depend_on_fact(d, "执行的进展", ended == NULL ? NULL : loan_event_encode(ended));
+    if (is_resumed) json_object_set_new(d->form, "name", json_string("申请恢复执行"));
+    d->kind_data = json_pack("{s:b}", "has_account", motion_depend_on_receiving_account(d));
+    json_object_set_new(
+        d->form, "says",
+        json_sprintf("按%s申请执行，扣除已收回的款项后，到期未付%s。%s",
+                     decided_by_labels[d->debt.decision_kind],
+                     format_yuan_for_display(money_of_fen(d->debt.owed.overdue)).text,
+                     json_member_flag(d->kind_data, "has_account") ? "" : ACCOUNT_ADVICE));
+    DEFER(json_unref) json_t *leads = format_asset_leads(&d->debt);
+    return motion_add_form_field(d, &field, json_string_value(leads));
+}
+
+/* Returns a new array of the respondents' names, and adds warnings about special cases. */
+static json_t *list_respondent_names(struct motion_builder *d)
+{
+    json_t *debtors = json_array();
+    POOL_EACH(one, d->debt.liable) {
+        if (!is_enforcement_respondent(one)) continue;
+        if (one->ceased_on.year != 0) {
+            motion_add_reviewer_warning(
+                d, json_sprintf("%s已死亡或注销，未列为被申请人："
+                                "请另行申请变更、追加其遗产管理人、继承人或权利义务承受人。",
+                                one->name));
+            continue;
+        }
+        json_array_append_new(debtors, json_string(one->name));
+        if (one->bankrupt_on.year != 0)
+            motion_add_reviewer_warning(
+                d, json_sprintf("%s已进入破产程序：对其的执行应当中止，请向管理人申报债权。",
+                                one->name));
+        if (one->judged.liability == LIABLE_GENERAL)
+            motion_add_reviewer_warning(
+                d, json_sprintf("%s为一般保证人：先执行借款人的财产，不能清偿的部分方由其承担。",
+                                one->name));
+    }
+    return debtors;
+}
+
+static void add_key_amount_for_review(struct motion_builder *d, const char *name,
+                                      int64_t amount_fen)
+{
+    motion_add_key_figure_for_review(
+        d, name, NULL, json_string(format_yuan_for_display(money_of_fen(amount_fen)).text));
+}
+
+static void add_debt_figures_for_review(struct motion_builder *d, int64_t requested_fen)
+{
+    const struct judgment_debt_amounts *owed = &d->debt.owed;
+    add_key_amount_for_review(d, "申请执行的总额", requested_fen);
+    add_key_amount_for_review(d, "本金", owed->principal);
+    add_key_amount_for_review(d, "利息", owed->interest);
+    add_key_amount_for_review(d, "加倍部分的利息", owed->delay_interest);
+    add_key_amount_for_review(d, "费用", owed->costs);
+    if (owed->damages != 0) add_key_amount_for_review(d, "违约金", owed->damages);
+    if (d->debt.calculated.sums.lacks_late_penalty_figures)
+        motion_add_reviewer_warning(
+            d, json_string("调解书的违约责任尚未登记，未计入申请金额：请先更正登记。"));
+    else if (d->debt.is_estimate)
+        motion_add_reviewer_warning(
+            d, json_string("利息按系统所载最近一期 LPR 估算：请核对此后的 LPR。"));
+    if (owed->overdue < owed->total)
+        motion_add_reviewer_warning(
+            d, json_string("分期履行的，仅申请已到期的各期；各项数额按全部欠款列示。"));
+    if (requested_fen < owed->overdue)
+        motion_add_reviewer_warning(d, json_string("被申请人的责任有限额，仅申请限额以内的部分。"));
+    if (d->debt.suit->waived_fen > 0)
+        motion_add_reviewer_warning(
+            d, json_sprintf("本行已减免的%s未从申请金额中扣除：请核对是否放弃该部分。",
+                            format_yuan_for_display(money_of_fen(d->debt.suit->waived_fen)).text));
+    if (!json_member_flag(d->kind_data, "has_account"))
+        motion_add_reviewer_warning(d, json_string(ACCOUNT_ADVICE));
+    if (d->debt.recovered > 0) add_key_amount_for_review(d, "起诉后已收回", d->debt.recovered);
+}
+
+/* Calculates the amount to enforce, in fen: the overdue debt, or the sum that the respondents owe
+ * if that is less. */
+static enum gz_err calculate_requested_sum(const struct motion_builder *d, int64_t *out)
+{
+    *out = 0;
+    POOL_EACH(one, d->debt.liable) {
+        struct loan_debt own;
+        if (!is_enforcement_respondent(one) || one->ceased_on.year != 0) continue;
+        TRY(loan_debt_on_day(
+            d->context->history,
+            (struct debt_suit_and_party_filter){d->context->suit->reference, one->judged.key},
+            d->day, &own));
+        *out += own.sums.overdue;
+    }
+    if (*out == 0 || *out > d->debt.owed.overdue) *out = d->debt.owed.overdue;
+    return GZ_OK;
+}
+
+/* --- writing the text of the application for enforcement -------------------------------------- */
+
+/* Returns a new array of the respondents with their details. A respondent who is missing from the
+ * court's data, such as a defendant who was added on paper, has only a name. */
+static json_t *respondents_json(const struct motion_builder *d)
+{
+    DEFER(json_unref) json_t *defendants = motion_defendants_for_template(d);
+    json_t                   *list = json_array();
+    POOL_EACH(one, d->debt.liable) {
+        json_t *found = NULL;
+        if (!is_enforcement_respondent(one) || one->ceased_on.year != 0) continue;
+        JSON_EACH(p, defendants) {
+            const char *key =
+                party_key_by_number_or_name(d->context->history, json_member_bytes(p, "id_number"),
+                                            json_member_bytes(p, "name"));
+            if (found == NULL && key != NULL && strcmp(key, one->judged.key) == 0) found = p;
+        }
+        json_array_append_new(
+            list, found != NULL ? json_incref(found)
+                                : json_pack("{s:s, s:s}", "type", "person", "name", one->name));
+    }
+    return list;
+}
+
+static enum gz_err describe_awarded_sums(struct awarded_sums sums, struct buf *out)
+{
+    const struct labelled_awarded_sums items = label_awarded_sums(sums);
+    for (size_t i = 0; i < COUNT_OF(items.all); i++) {
+        if (items.all[i].amount == 0) continue;
+        TRY(buf_add_str(out, out->n == 0 ? "" : "、"));
+        TRY(append_prefixed_yuan(items.all[i].name, items.all[i].amount, out));
+    }
+    return append_prefixed_yuan("，共计", items.total, out);
+}
+
+static json_t *format_judgment_instalments(const struct operative_part *part)
+{
+    json_t *lines = json_array();
+    POOL_EACH(one, part->instalments)
+        json_array_append_new(
+            lines, json_sprintf("%s前支付%s", format_date_for_display(date_of_days(one->day)).text,
+                                format_yuan_for_display(money_of_fen(one->amount)).text));
+    return lines;
+}
+
+/* Describes one payment for the application. Seized money reduces the debt on the day of the
+ * court's ruling, which may be before the money arrived. */
+static json_t *describe_payment(struct date arrived_on, const char *payer, struct dated_sum applied)
+{
+    const bool is_earlier = applied.day != days_since_1970_or_zero(arrived_on);
+    return json_sprintf("%s%s%s%s%s%s%s", format_date_for_display(arrived_on).text, payer,
+                        payer[0] == 0 ? "收到" : "支付",
+                        format_yuan_for_display(money_of_fen(applied.amount)).text,
+                        is_earlier ? "（按" : "",
+                        is_earlier ? format_date_for_display(date_of_days(applied.day)).text : "",
+                        is_earlier ? "抵充）" : "");
+}
+
+/* Sets the template fields "payments" and "paid" to the list and the total of the payments that the
+ * court's decision has not already deducted. */
+static void set_payment_template_fields(const struct motion_builder *d, json_t *facts)
+{
+    const struct operative_part *part = d->debt.operative_part;
+    json_t                      *lines = json_array();
+    int64_t                      paid = 0;
+    POOL_EACH(m, d->debt.suit->received_payments) {
+        const size_t i = payment_index_in_recoveries(
+            d->debt.suit, (size_t)(m - d->debt.suit->received_payments.all));
+        const struct dated_sum one = part->recoveries.all[i];
+        const char            *key = loan_event_text_as_c_string(part->payers.all[i]);
+        const char            *payer =
+            key[0] == 0 ? "" : loan_history_party_by_key(d->context->history, key)->label;
+        if (!loan_debt_deducts_payment(part, one, d->day)) continue;
+        paid += one.amount;
+        json_array_append_new(lines, describe_payment(m->on, payer, one));
+    }
+    json_object_set_new(facts, "payments", lines);
+    json_object_set_new(facts, "paid", json_of_money(money_of_fen(paid)));
+}
+
+/* Sets the template fields that describe what the court's decision orders, and how far the debtors
+ * have complied. */
+static enum gz_err set_judgment_template_fields(const struct motion_builder *d, json_t *facts)
+{
+    DEFER(wiped_buf_fini) struct buf    awarded = {0}, rates = {0};
+    const struct judgment_debt_summary *debt = &d->debt;
+    const struct operative_part        *part = debt->operative_part;
+    struct judgment_orders              terms = {0};
+    terms.on_default = index_in_string_list(on_default_labels, part->missed_instalment_effect);
+    TRY(describe_awarded_sums(part->sums, &awarded));
+    TRY(enforcement_describe_rates(d, &rates));
+    set_payment_template_fields(d, facts);
+    json_t *grounds = JSON_OBJECT_OF(
+        PUT("decision", decided_by_labels[debt->decision_kind]),
+        PUT("decided_on", debt->decided_on),
+        PUT_IF(debt->is_decided_on_appeal, "instance", "second"),
+        PUT("effective_on", debt->calculated.effective_on), PUT("pay_by", debt->calculated.pay_by),
+        PUT("awarded", buf_bytes(&awarded)), PUT("rates", buf_bytes(&rates)),
+        PUT_IF(part->terms.counted_until != 0, "counted_until",
+               date_of_days(part->terms.counted_until)),
+        PUT("instalments", format_judgment_instalments(part)),
+        PUT_IF(terms.on_default != DEFAULT_UNSTATED, "words",
+               settlement_missed_instalment_clause(&terms)));
+    return json_object_update_new(facts, grounds) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static json_t *list_attachment_titles(const json_t                         *sheet,
+                                      const struct enforcement_attachments *copies)
+{
+    json_t *lines = json_pack("[O]", json_object_get(sheet, "title"));
+    JSON_EACH(paper, copies->documents) json_array_append(lines, json_path_get(paper, "rows/0/0"));
+    JSON_EACH(title, copies->missing_titles)
+        json_array_append_new(lines, json_sprintf("%s（另行提交）", json_string_value(title)));
+    return lines;
+}
+
+/* Adds the application for enforcement, its debt calculation and the attached copies to the motion.
+ * The calculation is filed under the court's document category "other", because defendants could
+ * open it under the category "interest_table". */
+static enum gz_err add_enforcement_documents(struct motion_builder *d, int64_t requested_fen,
+                                             json_t *names)
+{
+    DEFER(enforcement_attachments_fini) struct enforcement_attachments copies = {0};
+    DEFER(json_unref) json_t *sheet = NULL, *arrears = NULL;
+    const struct loan_event  *end = find_enforcement_end_for_no_assets(d);
+    if (d->debt.owed.overdue < d->debt.owed.total)
+        TRY(enforcement_requests_write_for_arrears(&d->debt, &arrears));
+    TRY(enforcement_sheet_make(d, requested_fen, &sheet));
+    TRY(enforcement_attachments_find(d, end != NULL, &copies));
+    DEFER(json_unref)
+    json_t *facts = JSON_OBJECT_OF(
+        PUT("respondents", respondents_json(d)), PUT("debtors", json_incref(names)),
+        PUT("amount", money_of_fen(requested_fen)),
+        PUT_IF(requested_fen < d->debt.owed.overdue, "reason", "limited"),
+        PUT("requests", strip_final_punctuation(arrears != NULL ? arrears : d->debt.orders)),
+        PUT("things", strip_final_punctuation(json_object_get(d->values, "property"))),
+        PUT("attachments", list_attachment_titles(sheet, &copies)),
+        PUT_IF(end != NULL, "ended_on", end->on));
+    TRY(set_judgment_template_fields(d, facts));
+    TRY(motion_add_templated_document(d, "enforcement_request", "forms/motion-enforcement",
+                                      json_incref(facts)));
+    TRY(motion_add_document(d, "other", json_incref(sheet)));
+    JSON_EACH(paper, copies.documents)
+        TRY(motion_add_document(d, json_member_str(paper, "slot"), json_incref(paper)));
+    DEFER(json_unref) json_t *lacking = motion_join_texts(copies.missing_titles, NULL, "、");
+    motion_add_reviewer_warning(
+        d, json_sprintf("系统中没有可随附的%s：请另行提交法院。", json_string_value(lacking)));
+    return GZ_OK;
+}
+
+static enum gz_err write_enforcement_application(struct motion_builder *d)
+{
+    int64_t asked;
+    TRY(calculate_requested_sum(d, &asked));
+    TRY(warn_of_enforcement_deadline(d));
+    DEFER(json_unref)
+    json_t *debtors = list_respondent_names(d), *names = motion_join_texts(debtors, NULL, "、");
+    const struct money amount = money_of_fen(asked);
+    json_object_set_new(d->text, "says",
+                        json_sprintf("申请%s执行%s",
+                                     find_enforcement_end_for_no_assets(d) != NULL ? "恢复" : "",
+                                     format_yuan_for_display(amount).text));
+    json_object_set_new(d->text, "amount", json_of_money(amount));
+    motion_set_filing_field(d, "amount", json_of_money(amount));
+    add_debt_figures_for_review(d, asked);
+    motion_add_key_figure_for_review(d, "被申请人", NULL, json_incref(names));
+    if (json_array_size(json_object_get(d->values, "property")) == 0)
+        motion_add_reviewer_warning(
+            d, json_string("未填写财产线索：法院未查到财产的，将终结本次执行程序。"));
+    return add_enforcement_documents(d, asked, names);
+}
+
+const struct motion_kind_definition enforcement_rules = {"enforcement", "强制执行申请书",
+                                                         "申请执行", build_enforcement_form,
+                                                         write_enforcement_application};

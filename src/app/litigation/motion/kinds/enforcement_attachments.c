@@ -1,0 +1,208 @@
+#include "app/litigation/motion/kinds/enforcement_attachments.h"
+
+#include <string.h>
+
+#include "app/litigation/filing/court_filing_rules.h"
+#include "app/litigation/filing/document_seal_status.h"
+#include "app/litigation/filing/electronic_seal_client.h"
+#include "app/litigation/history/manual_loan_events.h"
+#include "app/litigation/motion/kinds/copy_attachment_as_pdf.h"
+#include "app/litigation/suit/suit_as_filed.h"
+#include "app/litigation/suit/suit_evidence_list.h"
+#include "base/wiped_buf.h"
+#include "host/json_object_builder.h"
+#include "host/json_ref.h"
+
+/* The largest size of an attached copy, if the court states no lower limit. */
+enum { COPY_BYTES_MAX = 20 * 1024 * 1024 };
+
+void enforcement_attachments_fini(struct enforcement_attachments *c)
+{
+    json_decref(c->documents);
+    json_decref(c->missing_titles);
+}
+
+struct enforcement_attachment_search {
+    const struct motion_builder    *d;
+    /* The court's data on the suit; empty if the suit was filed on paper at the court's counter. */
+    struct suit_as_filed            on_file;
+    struct manual_entries           entries;
+    uint64_t                        bytes_max;
+    struct enforcement_attachments *out;
+};
+static void enforcement_attachment_search_fini(struct enforcement_attachment_search *x)
+{
+    suit_as_filed_fini(&x->on_file);
+    manual_entries_fini(&x->entries);
+}
+
+/* Attaches the first usable file among `sources` to the application for enforcement. If none is
+ * usable, adds `title` to the list of missing documents. The reviewer sees a placeholder text
+ * instead of the file's content. Takes ownership of `sources`. */
+static enum gz_err attach_first_usable_copy(struct enforcement_attachment_search *x,
+                                            const char *slot, const char *title, json_t *sources)
+{
+    DEFER(json_unref) json_t *all = sources;
+    JSON_EACH(source, all) {
+        DEFER(wiped_buf_fini) struct buf pdf = {0};
+        const enum gz_err                e = attachment_copy_as_pdf(x->d->context->l, source, &pdf);
+        if (e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
+        if (e != GZ_OK || pdf.n > x->bytes_max) continue;
+        return json_append(
+            x->out->documents,
+            json_pack("{s:i, s:s, s:s, s:s, s:[], s:[[s, s]], s:s, s:O}", "kind", (int)PAPER_LETTER,
+                      "title", "", "head", "", "foot", "", "columns", "rows", title,
+                      "本附件是已有文件的副本，内容见 PDF。", "slot", slot, "copy", source));
+    }
+    return json_append(x->out->missing_titles, json_string(title));
+}
+
+/* --- attaching the documents that the court has issued ---------------------------------------- */
+
+/* Returns a new JSON description of where to copy a docket entry's document from
+ * (copy_attachment_as_pdf.h), or NULL if the entry has no document. */
+static json_t *file_reference_of_docket_entry(const struct enforcement_attachment_search *x,
+                                              const struct docket_entry                  *e)
+{
+    if (docket_entry_file_hash(e)[0] == 0) return NULL;
+    return JSON_OBJECT_OF(PUT("suit", x->d->context->suit->reference),
+                          PUT("court_paper", e->file_hash));
+}
+
+static json_t *file_reference_of_scan(const char *record_id)
+{
+    return record_id[0] == 0 ? NULL : json_pack("{s:[{s:s}]}", "records", "id", record_id);
+}
+
+/* Returns a new array of the files from which the document of the suit's latest step of this kind
+ * can be copied: the court's own file, and any scan that staff have entered for that day. */
+static json_t *find_files_of_docket_step(const struct enforcement_attachment_search *x,
+                                         enum docket_entry_code code, enum loan_event_kind kind)
+{
+    const struct loan_event   *step = motion_latest_suit_event(x->d, UINT64_C(1) << kind);
+    const struct docket_entry *reported_entry =
+        docket_find_last_entry(&x->on_file.status.progress.docket, UINT64_C(1) << code, 0);
+    json_t *sources = json_array();
+    if (reported_entry != NULL &&
+        days_since_1970_or_zero(reported_entry->on) == loan_event_days_since_1970(step))
+        json_array_append_new(sources, file_reference_of_docket_entry(x, reported_entry));
+    POOL_EACH(e, x->entries)
+        if (e->kind == kind && e->state == ENTERED_IN_FORCE &&
+            days_since_1970_or_zero(e->on) == loan_event_days_since_1970(step) &&
+            strcmp(e->suit, x->d->context->suit->reference) == 0)
+            json_array_append_new(sources, file_reference_of_scan(e->scan_record));
+    return sources;
+}
+
+/* Returns a new array of the files from which the first- or second-instance decision can be copied,
+ * newest first. A decision that a later one has replaced is left out. Older entries by staff are
+ * included, because a corrected entry may lack the scan that its first version had. */
+static json_t *find_files_of_court_decision(const struct enforcement_attachment_search *x,
+                                            enum deciding_court_instance                instance)
+{
+    const struct judgment_debt_summary  *debt = &x->d->debt;
+    const struct docket                 *docket = &x->on_file.status.progress.docket;
+    const struct docket_decision_entries holds = docket_find_current_decision(docket);
+    const bool is_last = debt->is_decided_on_appeal == (instance == DECIDED_IN_SECOND_INSTANCE);
+    json_t    *sources = json_array();
+    POOL_EACH(e, debt->suit->entries)
+        if (e->kind == ENTRY_IS_OPERATIVE_PART && e->has_scan && !e->is_revoked &&
+            (e->part->instance == DECIDED_IN_SECOND_INSTANCE) ==
+                (instance == DECIDED_IN_SECOND_INSTANCE) &&
+            (!is_last || e->part->document_kind == debt->decision_kind))
+            json_array_insert_new(sources, 0, file_reference_of_scan(e->record));
+    DOCKET_EACH(e, docket) {
+        const bool is_of_last = holds.newest_entry != NULL && e->index >= holds.first_entry_index;
+        const bool is_wanted =
+            is_last
+                ? is_of_last && (instance == DECIDED_IN_FIRST_INSTANCE ||
+                                 e->code == DOCKET_APPEAL_DECISION || e->result == RESULT_MEDIATION)
+                : e->code == DOCKET_DECISION && e->result != RESULT_MEDIATION;
+        if (docket_entry_decides_claim(e) && is_wanted)
+            json_array_insert_new(sources, 0, file_reference_of_docket_entry(x, e));
+    }
+    return sources;
+}
+
+static enum gz_err attach_court_documents(struct enforcement_attachment_search *x, bool is_resumed)
+{
+    const struct judgment_debt_summary *debt = &x->d->debt;
+    const char                         *paper = decided_by_labels[debt->decision_kind];
+    DEFER(json_unref) json_t           *second = json_sprintf("二审%s", paper);
+    if (second == NULL) return GZ_MEMORY;
+    TRY(attach_first_usable_copy(x, "other", debt->is_decided_on_appeal ? "一审民事判决书" : paper,
+                                 find_files_of_court_decision(x, DECIDED_IN_FIRST_INSTANCE)));
+    if (debt->is_decided_on_appeal)
+        TRY(attach_first_usable_copy(x, "other", json_string_value(second),
+                                     find_files_of_court_decision(x, DECIDED_IN_SECOND_INSTANCE)));
+    if (!is_resumed)
+        return attach_first_usable_copy(
+            x, "other", "生效证明材料",
+            find_files_of_docket_step(x, DOCKET_EFFECTIVE, EVENT_EFFECTIVE));
+    return attach_first_usable_copy(
+        x, "other", "终结本次执行程序的裁定",
+        find_files_of_docket_step(x, DOCKET_ENFORCEMENT_ENDED, EVENT_ENFORCEMENT_ENDED));
+}
+
+/* --- attaching the bank's and the debtors' documents ------------------------------------------ */
+
+/* Attaches copies of the bank's own documents that were filed with the suit. The bank's powers of
+ * attorney and its address for service are valid for enforcement too. */
+static enum gz_err attach_bank_authority_documents(struct enforcement_attachment_search *x)
+{
+    static const struct {
+        const char *name_prefix, *slot;
+    } wanted[] = {
+        {"head", "identity"}, {"authority", "authority"}, {"service-address", "service_address"}};
+    const struct motion_suit_context                          *m = x->d->context;
+    DEFER(suit_seal_checklist_fini) struct suit_seal_checklist seals = {0};
+    const enum gz_err e = suit_seal_checklist_read(m->l, m->suit, &seals);
+    if (e == GZ_MALFORMED)
+        return attach_first_usable_copy(x, "identity", "负责人身份证明书和授权委托书", NULL);
+    TRY(e);
+    for (size_t i = 0; i < COUNT_OF(wanted); i++)
+        for (const struct document_seal_status *p = seals.documents; p < seals.documents + seals.n;
+             p++) {
+            if (!bytes_starts(bytes_str(p->name), bytes_str(wanted[i].name_prefix))) continue;
+            const bool is_usable =
+                !document_lacks_required_seal(p) || !official_seals_are_required(m->l);
+            TRY(attach_first_usable_copy(
+                x, wanted[i].slot, p->title,
+                is_usable ? json_pack("[{s:s, s:s}]", "suit", m->suit->reference, "filed", p->name)
+                          : NULL));
+        }
+    return GZ_OK;
+}
+
+static enum gz_err attach_debtor_identity_documents(struct enforcement_attachment_search *x)
+{
+    DEFER(json_unref) json_t *evidence = suit_evidence_list_items(x->d->file.sent);
+    json_t                   *records = json_array();
+    JSON_EACH(item, evidence) {
+        const struct evidence_file file = suit_evidence_item_file(item);
+        if (json_member_is(item, "kind", "identity"))
+            json_array_append_new(
+                records, JSON_OBJECT_OF(PUT("id", file.record_id), PUT("file", file.file_number)));
+    }
+    return attach_first_usable_copy(x, "identity", "被申请人身份材料",
+                                    json_pack("[{s:o}]", "records", records));
+}
+
+enum gz_err enforcement_attachments_find(const struct motion_builder *d, bool is_resumed,
+                                         struct enforcement_attachments *out)
+{
+    DEFER(court_sync_state_fini) struct court_sync_state feed = {0};
+    DEFER(enforcement_attachment_search_fini)
+    struct enforcement_attachment_search x = {.d = d, .out = out};
+    *out = (struct enforcement_attachments){json_array(), json_array()};
+    const enum gz_err e = suit_as_filed_read(d->context->loaded, &x.on_file);
+    if (e != GZ_MISSING) TRY(e);
+    TRY(manual_entries_read(d->context->l->db, d->context->facts, &x.entries));
+    TRY(court_sync_state_get(d->context->l->db, &feed));
+    x.bytes_max = court_file_size_limit(&feed, "name", json_member_bytes(d->file.parties, "court"));
+    if (x.bytes_max > COPY_BYTES_MAX) x.bytes_max = COPY_BYTES_MAX;
+    TRY(attach_court_documents(&x, is_resumed));
+    TRY(attach_bank_authority_documents(&x));
+    TRY(attach_debtor_identity_documents(&x));
+    return attach_first_usable_copy(&x, "identity", "申请人营业执照复印件", NULL);
+}

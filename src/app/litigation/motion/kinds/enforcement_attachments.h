@@ -1,0 +1,18 @@
+/* The copies of documents that must be attached to an application for enforcement.
+ * LAW 执行工作规定#18 */
+#pragma once
+#include "app/litigation/motion/kinds/motion_builder.h"
+
+struct enforcement_attachments {
+    /* The copies that the bank has, as document JSON (motion_document_json.h) with the court's
+     * document category in "slot". */
+    json_t *documents;
+    json_t *missing_titles; /* the titles of the documents that staff must hand in themselves */
+};
+void enforcement_attachments_fini(struct enforcement_attachments *c); /* Use with DEFER. */
+
+/* Finds the documents to attach to an application for enforcement. A file that is unreadable, or
+ * too large for the court, counts as lacking. If `is_resumed`, the ruling that ended the last
+ * enforcement is wanted too. *out must be zeroed. */
+enum gz_err enforcement_attachments_find(const struct motion_builder *d, bool is_resumed,
+                                         struct enforcement_attachments *out);

@@ -1,0 +1,250 @@
+#include "app/litigation/motion/kinds/enforcement_calculation_sheet.h"
+
+#include "app/litigation/judged/enforcement_requests.h"
+#include "base/wiped_buf.h"
+#include "host/json_path.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "litigation/judged/debt_calculation_steps.h"
+
+/* --- describing interest rates ---------------------------------------------------------------- */
+
+static enum gz_err format_annual_rate(const char *prefix, int64_t rate, struct buf *out)
+{
+    char text[RATE_TEXT_SIZE];
+    return buf_add_all(out, prefix, "年利率", rate_format_as_percent(rate, text), "%");
+}
+
+/* Appends each loan note's penalty rate if the notes' rates differ. The judgment debt then bears
+ * the weighted average of these rates. */
+static enum gz_err describe_loan_note_penalty_rates(const struct motion_builder *d, struct buf *out)
+{
+    const json_t *notes = json_path_get(d->file.sent, "result/notes");
+    const char   *first = json_member_str(json_array_get(notes, 0), "penalty_rate");
+    bool          do_differ = false;
+    JSON_EACH(note, notes) do_differ |= !json_member_is(note, "penalty_rate", first);
+    if (!do_differ) return GZ_OK;
+    TRY(buf_add_str(out, "（按起诉时的欠款加权平均，罚息年利率分别为"));
+    JSON_EACH(note, notes)
+        TRY(buf_add_all(out, note == json_array_get(notes, 0) ? "借据" : "、借据",
+                        json_member_str(note, "no"), " ", json_member_str(note, "penalty_rate"),
+                        "%"));
+    return buf_add_str(out, "）");
+}
+
+static enum gz_err describe_ordinary_interest(const struct motion_builder *d, struct buf *out)
+{
+    const struct operative_part      *part = d->debt.operative_part;
+    const struct judgment_debt_terms *t = &part->terms;
+    if (part->accruals.n == 0 && t->rate == 0) return GZ_OK;
+    TRY(buf_add_str(out, "一般债务利息"));
+    if (part->accruals.n > 0) {
+        TRY(describe_awarded_rates(part, t->awarded, out));
+    } else {
+        TRY(format_annual_rate("以未还本金为基数，按", t->rate, out));
+        if (t->compound_rate > 0 && t->awarded[OWED_INTEREST] > 0)
+            TRY(format_annual_rate("，并以欠付的期内利息为基数，按", t->compound_rate, out));
+        TRY(describe_loan_note_penalty_rates(d, out));
+    }
+    TRY(append_prefixed_date("，自", t->counted_until + 1, "起计算至", out));
+    TRY(describe_interest_end_date(part, out));
+    return buf_addf(out, "，一年按%d日计", t->day_base);
+}
+
+/* Describes the ordinary interest, any late interest, and the statutory interest for delay.
+ * LAW 法释〔2014〕8号#1 */
+enum gz_err enforcement_describe_rates(const struct motion_builder *d, struct buf *out)
+{
+    const struct operative_part *part = d->debt.operative_part;
+    const size_t                 start = out->n;
+    TRY(describe_ordinary_interest(d, out));
+    if (part->late_rate[0] != 0)
+        TRY(buf_add_all(out, out->n == start ? "" : "；", "逾期利息按", part->late_rate, "计算"));
+    if (part->terms.has_delay)
+        TRY(buf_add_all(out, out->n == start ? "" : "；",
+                        "加倍部分债务利息以逾期未付的本金和实现债权的费用为基数，"
+                        "自履行期限届满的次日起按日万分之一点七五计算"));
+    return out->n == start || d->debt.interest_stopped_on.year == 0
+               ? GZ_OK
+               : describe_bankruptcy_interest_stop(&d->debt, out);
+}
+
+/* --- rows of the calculation sheet ------------------------------------------------------------ */
+
+struct calculation_sheet {
+    json_t *rows;
+    size_t  numbered_rows_n;
+    int     days_per_year;
+};
+struct calculation_sheet_row {
+    const char  *item;
+    /* The period of the row, in days since 1970; 0: none. A payment has only a first day. */
+    int32_t      first_day, last_day;
+    struct bytes formula;
+    int64_t      amount;
+    /* True if the row is a total of the rows above it, and so gets no number. */
+    bool         is_subtotal;
+};
+
+static enum gz_err add_sheet_row(struct calculation_sheet *s, struct calculation_sheet_row r)
+{
+    const struct formatted_amount_or_date first =
+        format_date_for_display(date_of_days(r.first_day));
+    const struct formatted_amount_or_date last = format_date_for_display(date_of_days(r.last_day));
+    const struct formatted_amount_or_date yuan =
+        format_yuan_for_display(money_of_fen(r.amount < 0 ? -r.amount : r.amount));
+    if (r.amount == 0 && !r.is_subtotal) return GZ_OK;
+    s->numbered_rows_n += !r.is_subtotal;
+    return json_append(
+        s->rows,
+        json_pack("[o, s, o, o, o, s+]",
+                  r.is_subtotal ? json_string("") : json_sprintf("%zu", s->numbered_rows_n), r.item,
+                  r.last_day != 0 ? json_sprintf("%s至%s", first.text, last.text)
+                                  : json_string(r.first_day != 0 ? first.text : ""),
+                  r.last_day != 0 ? json_sprintf("%d", (int)(r.last_day + 1 - r.first_day))
+                                  : json_string(""),
+                  json_of_bytes(r.formula), r.amount < 0 ? "-" : "", yuan.text));
+}
+
+static enum gz_err add_rows_for_awarded_sums(struct calculation_sheet           *s,
+                                             const struct judgment_debt_summary *debt)
+{
+    const struct labelled_awarded_sums items = label_awarded_sums(debt->operative_part->sums);
+    DEFER(buf_fini) struct buf         source = {0};
+    TRY(buf_add_all(&source, decided_by_labels[debt->decision_kind], "确定"));
+    for (size_t i = 0; i < COUNT_OF(items.all); i++)
+        TRY(add_sheet_row(s, (struct calculation_sheet_row){items.all[i].name,
+                                                            .formula = buf_bytes(&source),
+                                                            .amount = items.all[i].amount}));
+    return add_sheet_row(
+        s, (struct calculation_sheet_row){"小计", .amount = items.total, .is_subtotal = true});
+}
+
+static enum gz_err format_interest_formula(const struct debt_calculation_step *step,
+                                           struct debt_interest_period period, struct buf *out)
+{
+    char          text[RATE_TEXT_SIZE];
+    const int64_t rate =
+        step->kind == DEBT_STEP_DELAY_INTEREST ? period.rate * (RATE_WHOLE / PPM) : period.rate;
+    TRY(money_add_grouped(money_of_fen(period.base), out));
+    return buf_addf(out, "×%s%%×%d", rate_format_as_percent(rate, text),
+                    (int)(period.last + 1 - period.first));
+}
+
+static enum gz_err add_interest_row(struct calculation_sheet           *s,
+                                    const struct debt_calculation_step *step, const char *item)
+{
+    DEFER(wiped_buf_fini) struct buf formula = {0};
+    struct calculation_sheet_row     row = {item, .amount = step->amount};
+    const bool is_yearly = step->kind != DEBT_STEP_DELAY_INTEREST && step->interest_periods.n > 0;
+    const bool has_brackets = is_yearly && step->interest_periods.n > 1;
+    TRY(buf_add_str(&formula, step->interest_periods.n == 0 ? "调解书约定"
+                              : has_brackets                ? "（"
+                                                            : ""));
+    POOL_EACH(term, step->interest_periods) {
+        TRY(buf_add_str(&formula, term == step->interest_periods.all ? "" : "＋"));
+        TRY(format_interest_formula(step, *term, &formula));
+        if (row.first_day == 0 || term->first < row.first_day) row.first_day = term->first;
+        if (term->last > row.last_day) row.last_day = term->last;
+    }
+    if (is_yearly) TRY(buf_addf(&formula, "%s÷%d", has_brackets ? "）" : "", s->days_per_year));
+    row.formula = buf_bytes(&formula);
+    return add_sheet_row(s, row);
+}
+
+/* Appends the balances that are not zero, in the order in which a payment clears them. */
+static enum gz_err describe_balances(const char *prefix, const int64_t balances[OWED_BALANCES],
+                                     struct buf *out)
+{
+    static const char *const names[OWED_BALANCES] = {
+        [OWED_COURT_FEE] = "诉讼费",        [OWED_COSTS] = "实现债权的费用",
+        [OWED_INTEREST] = "期内利息",       [OWED_PENALTY] = "罚息和复利等",
+        [OWED_DAMAGES] = "违约金",          [OWED_PRINCIPAL] = "本金",
+        [OWED_LATE_PENALTY] = "逾期违约金", [OWED_DELAY_INTEREST] = "加倍部分债务利息"};
+    for (size_t i = 0; i < OWED_BALANCES; i++) {
+        if (balances[i] == 0) continue;
+        TRY(buf_add_str(out, out->n == 0 ? prefix : "、"));
+        TRY(append_prefixed_yuan(names[i], balances[i], out));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err add_calculation_step_row(struct calculation_sheet           *s,
+                                            const struct debt_calculation_step *step)
+{
+    static const char *const         items[] = {[DEBT_STEP_FIXED_LATE_PENALTY] = "逾期违约金",
+                                                [DEBT_STEP_ORDINARY_INTEREST] = "一般债务利息",
+                                                [DEBT_STEP_DELAY_INTEREST] = "加倍部分利息",
+                                                [DEBT_STEP_ACCRUED_LATE_PENALTY] = "逾期利息"};
+    DEFER(wiped_buf_fini) struct buf split = {0};
+    if (step->kind != DEBT_STEP_PAYMENT) return add_interest_row(s, step, items[step->kind]);
+    TRY(describe_balances("抵", step->split, &split));
+    return add_sheet_row(s, (struct calculation_sheet_row){"已付款", step->day,
+                                                           .formula = buf_bytes(&split),
+                                                           .amount = -step->amount});
+}
+
+static enum gz_err add_total_rows(struct calculation_sheet           *s,
+                                  const struct judgment_debt_summary *debt, int64_t requested_fen)
+{
+    DEFER(wiped_buf_fini) struct buf parts = {0};
+    const struct judgment_debt      *sums = &debt->calculated.sums;
+    TRY(describe_balances("其中", sums->balances, &parts));
+    TRY(add_sheet_row(s, (struct calculation_sheet_row){
+                             requested_fen == sums->total ? "申请执行的合计" : "尚欠合计",
+                             .formula = buf_bytes(&parts), sums->total, true}));
+    if (requested_fen == sums->total) return GZ_OK;
+    TRY(add_sheet_row(s, (struct calculation_sheet_row){"尚未到期的部分",
+                                                        .amount = sums->overdue - sums->total}));
+    TRY(add_sheet_row(s, (struct calculation_sheet_row){"超出被申请人责任范围的部分",
+                                                        .amount = requested_fen - sums->overdue}));
+    return add_sheet_row(s, (struct calculation_sheet_row){
+                                "申请执行的合计", .amount = requested_fen, .is_subtotal = true});
+}
+
+/* --- building the calculation sheet ----------------------------------------------------------- */
+
+static bool uses_weighted_average_rate(const struct operative_part *part)
+{
+    POOL_EACH(a, part->accruals)
+        if (find_only_interest_on_full_awarded_sum(part->accruals, a->base_kind, part->sums) ==
+            NULL)
+            return true;
+    return false;
+}
+
+static enum gz_err write_sheet_footer(const struct motion_builder *d, struct buf *out)
+{
+    TRY(enforcement_describe_rates(d, out));
+    if (out->n > 0) TRY(buf_add_str(out, "。\n"));
+    if (uses_weighted_average_rate(d->debt.operative_part))
+        TRY(buf_add_str(out, "算式中的利率是各笔利率按其基数的加权平均。\n"));
+    if (d->debt.is_estimate) TRY(buf_add_str(out, "本表含估算的数额，以法院核定为准。\n"));
+    return buf_add_str(out,
+                       "一般债务利息计至付款或申请的前一日，加倍部分计至当日，每段四舍五入到分。"
+                       "划拨、拍卖的款项按裁定日计。");
+}
+
+enum gz_err enforcement_sheet_make(const struct motion_builder *d, int64_t requested_fen,
+                                   json_t **out)
+{
+    DEFER(debt_steps_fini) struct debt_calculation_steps steps = {0};
+    DEFER(wiped_buf_fini) struct buf                     foot = {0};
+    DEFER(json_unref) json_t                            *rows = json_array();
+    struct calculation_sheet s = {rows, .days_per_year = d->debt.operative_part->terms.day_base};
+    const char              *number = json_member_str(d->file.parties, "case_number");
+    TRY(loan_debt_list_calculation_steps(d->context->history, d->context->suit->reference, d->day,
+                                         &steps));
+    TRY(add_rows_for_awarded_sums(&s, &d->debt));
+    POOL_EACH(step, steps) TRY(add_calculation_step_row(&s, step));
+    TRY(add_total_rows(&s, &d->debt, requested_fen));
+    TRY(write_sheet_footer(d, &foot));
+    return json_assign_or_fail_if_null(
+        out,
+        json_pack("{s:i, s:s, s:o, s:o, s:[ssssss], s:O}", "kind", (int)PAPER_INTEREST, "title",
+                  "执行标的计算表", "head",
+                  json_sprintf("%s%s%s暂计至：%s", number[0] == 0 ? "" : "案号：", number,
+                               number[0] == 0 ? "" : "　", format_date_for_display(d->day).text),
+                  "foot", json_of_bytes(buf_bytes(&foot)), "columns", "序号", "项目", "起止",
+                  "天数", "算式", "金额", "rows", rows));
+}

@@ -1,0 +1,33 @@
+/* Recalculates a filed suit as it would be drafted now, with all later records and edits, but for
+ * the same loan notes, plaintiff and court. */
+#pragma once
+#include "app/litigation/motion/kinds/motion_builder.h"
+#include "app/litigation/screening_results.h"
+#include "app/loan/loan_claim_calculation.h"
+
+struct recalculated_suit {
+    struct loan_facts facts; /* includes records that are not yet cosigned */
+    struct loan_claim claim;
+    /* The suit's JSON. Of the evidence, it holds only the choices made by staff;
+     * select_suit_evidence.h builds the full list. */
+    json_t           *suit;
+    bool              only_costs_remain; /* principal and interest are paid; only costs remain */
+};
+void recalculated_suit_fini(struct recalculated_suit *r); /* Use with DEFER. */
+
+/* Recalculates the suit's claim up to the day before the motion's draft, or including the draft's
+ * day if something was repaid on it. GZ_CONFLICT: the records do not allow a suit; d->why has the
+ * reason. */
+enum gz_err suit_recalculate(struct motion_builder *d, struct recalculated_suit *out);
+/* Recalculates the suit's claim, with interest and repayments up to the day before `cutoff`. */
+enum gz_err suit_recalculate_until(struct motion_builder *d, struct date cutoff,
+                                   struct recalculated_suit *out);
+/* Recalculates the suit's claim as of the motion's draft, and waits until the courts have cosigned
+ * all of the loan's records. GZ_BUSY: the wait timed out. */
+enum gz_err suit_recalculate_and_await_cosigning(struct motion_builder    *d,
+                                                 struct recalculated_suit *out);
+/* Runs the screening rules on the recalculated suit, as for a new draft. GZ_CONFLICT: a rule blocks
+ * the suit, and nobody may override it. *warnings is a new array of warning texts for the other
+ * results. */
+enum gz_err recalculated_suit_run_screening(struct motion_builder          *d,
+                                            const struct recalculated_suit *r, json_t **warnings);

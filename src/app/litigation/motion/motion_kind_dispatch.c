@@ -1,0 +1,193 @@
+#include "app/litigation/motion/motion_kind_dispatch.h"
+
+#include <stdio.h>
+
+#include "app/litigation/filing/court_api_capabilities.h"
+#include "app/litigation/motion/kinds/motion_document_json.h"
+#include "app/litigation/motion/kinds/motion_builder.h"
+#include "app/litigation/motion/kinds/copy_attachment_as_pdf.h"
+#include "app/requested_settlement_json.h"
+#include "base/refusal.h"
+#include "base/wiped_buf.h"
+#include "host/json_path.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+
+static const struct motion_kind_definition *const kinds[MOTION_KINDS] = {
+    [MOTION_AMENDMENT] = &amendment_rules,   [MOTION_EVIDENCE] = &evidence_rules,
+    [MOTION_WITHDRAWAL] = &withdrawal_rules, [MOTION_PRESERVATION] = &preservation_rules,
+    [MOTION_APPEAL] = &appeal_rules,         [MOTION_ENFORCEMENT] = &enforcement_rules,
+    [MOTION_SETTLEMENT] = &settlement_rules, [MOTION_OPINION] = &opinion_rules,
+    [MOTION_REPLY] = &reply_rules,
+};
+
+const char *motion_kind_code(enum motion_kind kind)
+{
+    return kinds[kind]->code;
+}
+
+const char *motion_kind_title(enum motion_kind kind)
+{
+    return kinds[kind]->title;
+}
+
+bool motion_kind_from_code(struct bytes code, enum motion_kind *out)
+{
+    for (enum motion_kind kind = 0; kind < MOTION_KINDS; kind++) {
+        if (!bytes_eq(code, bytes_str(kinds[kind]->code))) continue;
+        *out = kind;
+        return true;
+    }
+    return false;
+}
+
+/* --- building a motion's form and text -------------------------------------------------------- */
+
+/* Checks that the suit allows this kind of motion, and builds its form. The caller sets d->context,
+ * d->day, d->answers and d->why. */
+static enum gz_err build_form_of_kind(struct motion_builder *d, enum motion_kind kind)
+{
+    if (motion_latest_suit_event(d, ON(FILED)) == NULL)
+        return refuse(d->why, GZ_CONFLICT, "法院尚未收到本案：如需修改，请重新起草");
+    if (d->file.parties == NULL) TRY(court_case_file_of_suit(d->context, &d->file));
+    if (json_object_get(d->file.parties, "plaintiff") == NULL)
+        return refuse(d->why, GZ_CONFLICT,
+                      "本行缺少本案的起诉材料，无法生成申请书：请自行起草并提交法院");
+    d->form = json_pack("{s:s, s:[]}", "name", kinds[kind]->button_label, "fields");
+    d->values = json_object();
+    d->dependencies = json_object();
+    if (d->form == NULL || d->values == NULL || d->dependencies == NULL) return GZ_MEMORY;
+    motion_depend_on_fact(d, "受诉法院", json_incref(json_object_get(d->file.parties, "court")));
+    motion_depend_on_fact(d, "案号", json_incref(json_object_get(d->file.parties, "case_number")));
+    motion_depend_on_fact(d, "法院登记的被告",
+                          json_incref(json_object_get(d->file.parties, "defendants")));
+    TRY(kinds[kind]->build_form(d));
+    return d->has_invalid_answers ? GZ_MALFORMED : GZ_OK;
+}
+
+enum gz_err motion_build_form_with_court_file(const struct motion_suit_context *m,
+                                              enum motion_kind kind, struct court_file *file,
+                                              json_t **out, struct buf *why)
+{
+    DEFER(motion_builder_fini)
+    struct motion_builder d = {.context = m, .day = m->today, .file = *file, .why = why};
+    const enum gz_err     e = build_form_of_kind(&d, kind);
+    *file = d.file;
+    d.file = (struct court_file){0};
+    if (e == GZ_OK) *out = json_incref(d.form);
+    return e;
+}
+
+enum gz_err motion_build_form(const struct motion_suit_context *m, enum motion_kind kind,
+                              json_t **out, struct buf *why)
+{
+    DEFER(court_case_file_fini) struct court_file file = {0};
+    return motion_build_form_with_court_file(m, kind, &file, out, why);
+}
+
+enum gz_err motion_compose(const struct motion_suit_context *m, enum motion_kind kind,
+                           const json_t *answers, json_t **motion_json, struct buf *why)
+{
+    DEFER(json_unref) json_t *none = json_object();
+    DEFER(motion_builder_fini)
+    struct motion_builder d = {
+        .context = m, .day = m->today, .answers = answers != NULL ? answers : none, .why = why};
+    TRY(build_form_of_kind(&d, kind));
+    d.text = json_pack("{s:o, s:O, s:[], s:[], s:[], s:{}}", "day", json_of_date(d.day), "basis",
+                       d.dependencies, "figures", "notices", "papers", "line");
+    if (d.text == NULL) return GZ_MEMORY;
+    TRY(kinds[kind]->write_text(&d));
+    *motion_json = json_incref(d.text);
+    return GZ_OK;
+}
+
+/* --- detecting an outdated draft -------------------------------------------------------------- */
+
+/* Returns true if one of the motion's `items` (evidence or assets) has a number that another motion
+ * has meanwhile given to a different item. Items are compared by the JSON field
+ * `compared_field`. */
+static bool is_item_number_used_by_other_motion(const json_t *items, const json_t *items_by_number,
+                                                const char *compared_field)
+{
+    JSON_EACH(item, items) {
+        char key[24];
+        (void)snprintf(key, sizeof key, "%lld", (long long)json_member_int(item, "number"));
+        const json_t *taken = json_object_get(items_by_number, key);
+        if (json_is_object(taken)) taken = json_object_get(taken, compared_field);
+        if (taken != NULL && !json_equal(taken, json_object_get(item, compared_field))) return true;
+    }
+    return false;
+}
+
+/* Returns the key of the first fact that the motion's draft depends on and that has changed since,
+ * or NULL. The key is borrowed from d. */
+static const char *find_fact_changed_since_draft(const struct motion_builder *d,
+                                                 const json_t                *motion_json)
+{
+    const char *key;
+    json_t     *now;
+    json_object_foreach(d->dependencies, key, now)
+        if (!json_equal(now, json_object_get(json_object_get(motion_json, "basis"), key)))
+            return key;
+    if (is_item_number_used_by_other_motion(json_path_get(motion_json, "line/evidence"),
+                                            d->file.evidence, "sm3"))
+        return "证据的序号";
+    return is_item_number_used_by_other_motion(json_path_get(motion_json, "line/things"),
+                                               d->file.assets, "name")
+               ? "财产的序号"
+               : NULL;
+}
+
+/* Returns the display text for the key of a fact that a draft depends on. Most keys are shown as
+ * they are. */
+static const char *dependency_display_label(const char *key)
+{
+    if (strcmp(key, "判项或者收回的钱") == 0) return "判项或回款";
+    return strcmp(key, "法院还没有的证据") == 0 ? "尚未提交法院的证据" : key;
+}
+
+enum gz_err motion_check_up_to_date(const struct motion_suit_context *m, enum motion_kind kind,
+                                    const json_t *motion_json, struct buf *why)
+{
+    DEFER(motion_builder_fini) struct motion_builder d = {.context = m, .why = why};
+    if (date_decode(json_member_bytes(motion_json, "day"), &d.day) != GZ_OK) return GZ_CORRUPT;
+    TRY(build_form_of_kind(&d, kind));
+    const char *key = find_fact_changed_since_draft(&d, motion_json);
+    if (key == NULL) return GZ_OK;
+    return refuse_all(why, GZ_CONFLICT, "起草后，", dependency_display_label(key),
+                      "发生变化：请重新起草，再由另一人复核");
+}
+
+/* --- rendering a motion's documents and filing data for the court ----------------------------- */
+
+enum gz_err motion_render_each_document(const struct litigation_context *l,
+                                        const json_t *motion_json, motion_paper_visitor visit,
+                                        void *ctx)
+{
+    JSON_EACH(kept, json_object_get(motion_json, "papers")) {
+        DEFER(wiped_buf_fini) struct buf pdf = {0};
+        const json_t                    *copy = json_object_get(kept, "copy");
+        TRY(copy != NULL ? attachment_copy_as_pdf(l, copy, &pdf)
+                         : motion_document_to_pdf(l->fonts, kept, &pdf));
+        const struct motion_document_pdf paper = {
+            json_member_str(kept, "slot"), json_member_str(kept, "name"),
+            json_member_flag(kept, "needs_seal"), buf_bytes(&pdf)};
+        TRY(visit(ctx, &paper));
+    }
+    return GZ_OK;
+}
+
+enum gz_err motion_add_data_to_package(const struct litigation_context *l,
+                                       const json_t *motion_json, struct filing_package *p)
+{
+    DEFER(json_unref) json_t *line = json_deep_copy(json_object_get(motion_json, "line"));
+    bool                      takes_plans = true;
+    if (json_object_get(line, REQUESTED_PLAN_MEMBER) != NULL)
+        TRY(court_api_has_capability(l->db, COURT_CAN_TAKE_PLANS, &takes_plans));
+    /* Older versions of the courts' API reject the field that holds the repayment plan. Omitting it
+     * loses nothing, because the motion's document states the same terms. */
+    if (!takes_plans) json_object_del(line, REQUESTED_PLAN_MEMBER);
+    json_object_del(line, "evidence");
+    if (json_object_update(p->filing, line) != 0) return GZ_MEMORY;
+    return filing_package_add_evidence(l, json_path_get(motion_json, "line/evidence"), p);
+}

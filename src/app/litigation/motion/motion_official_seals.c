@@ -1,0 +1,84 @@
+#include "app/litigation/motion/motion_state_transition.h"
+#include "base/refusal.h"
+#include "base/text.h"
+#include "host/json_type_conversions.h"
+
+enum gz_err motion_read_seal_checklist(const struct motion_action_context *w,
+                                       struct suit_seal_checklist         *out)
+{
+    out->suit = w->suit;
+    out->motion_reference = w->motion.row.reference;
+    JSON_EACH(paper, json_object_get(w->motion.drafted, "papers")) {
+        struct hash text;
+        TRY(text_from_hex(json_member_bytes(paper, "sm3"), text.b, sizeof text.b));
+        const struct motion_document_to_seal printed = {json_member_str(paper, "name"), text,
+                                                        json_member_flag(paper, "needs_seal")};
+        TRY(suit_seal_checklist_add_motion_document(w->l, out, &printed));
+    }
+    return GZ_OK;
+}
+
+struct seal_checklist_render_context {
+    struct suit_seal_checklist *seals;
+    size_t                      n;
+};
+
+static enum gz_err add_pdf_to_seal_checklist(void *ctx, const struct motion_document_pdf *document)
+{
+    struct seal_checklist_render_context *p = ctx;
+    if (p->n == p->seals->n) return GZ_CORRUPT;
+    struct document_seal_status *to = &p->seals->documents[p->n++];
+    to->category = document->court_category;
+    return buf_add(&to->pdf, document->pdf);
+}
+
+enum gz_err motion_render_documents_for_sealing(const struct motion_action_context *w,
+                                                struct suit_seal_checklist         *out)
+{
+    struct seal_checklist_render_context p = {.seals = out};
+    TRY(motion_read_seal_checklist(w, out));
+    TRY(motion_render_each_document(w->l, w->motion.text, add_pdf_to_seal_checklist, &p));
+    return p.n == out->n ? GZ_OK : GZ_CORRUPT;
+}
+
+/* Renders the documents for sealing, after checking that the motion could be filed. An outdated
+ * motion gets no seal. */
+static enum gz_err check_and_render_for_sealing(const struct motion_action_context *w,
+                                                struct suit_seal_checklist         *out)
+{
+    DEFER(motion_snapshot_fini) struct motion_loan_snapshot basis = {0};
+    TRY(motion_check_action(w, MOTION_ACTION_SEAL));
+    TRY(motion_read_loan_and_check_up_to_date(w, &basis));
+    return motion_render_documents_for_sealing(w, out);
+}
+
+enum gz_err motion_apply_official_seal(const struct motion_action_context *w,
+                                       struct documents_to_seal_selection  scope)
+{
+    DEFER(suit_seal_checklist_fini) struct suit_seal_checklist seals = {0};
+    TRY(check_and_render_for_sealing(w, &seals));
+    TRY(suit_seal_checklist_init_empty(w->l, w->suit, &seals));
+    return seal_documents_via_service(w->l, w->by, &seals, scope, w->why);
+}
+
+enum gz_err motion_upload_stamped_scans(const struct motion_action_context *w,
+                                        struct scan_batch_upload            upload)
+{
+    DEFER(suit_seal_checklist_fini) struct suit_seal_checklist seals = {0};
+    if (w->l->sealing == NULL || w->l->sealing->scan_batches == NULL)
+        return refuse(w->why, GZ_MISSING, "本机无法识别盖章扫描件：请联系管理员");
+    TRY(check_and_render_for_sealing(w, &seals));
+    upload.by = w->by;
+    upload.suits_n = 1;
+    upload.suits = &w->suit->id;
+    upload.motion_documents = &seals;
+    return scan_batch_queue_add_upload(w->l->sealing->scan_batches, &upload, w->why);
+}
+
+enum gz_err motion_confirm_hand_stamped_scans(const struct motion_action_context    *w,
+                                              const struct manual_seal_confirmation *confirmation)
+{
+    DEFER(suit_seal_checklist_fini) struct suit_seal_checklist seals = {0};
+    TRY(check_and_render_for_sealing(w, &seals));
+    return document_scan_accept_as_sealed(w->l, w->by, &seals, confirmation, w->why);
+}

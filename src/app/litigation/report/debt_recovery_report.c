@@ -1,0 +1,218 @@
+#include "app/litigation/report/debt_recovery_report.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+static int months_since_year_zero(struct date d)
+{
+    return d.year * 12 + d.month - 1;
+}
+
+static struct iso_date_text month_key(struct date d)
+{
+    struct iso_date_text key = iso_date_text_of(d);
+    key.text[strlen("2026-01")] = 0;
+    return key;
+}
+
+static struct report_group_label group_of_stage(enum suit_stage stage, enum suit_substage detail)
+{
+    const struct suit_stage_wording w =
+        detail == DETAIL_NONE ? suit_stage_wording(stage) : suit_substage_wording(detail);
+    return (struct report_group_label){w.code, w.label};
+}
+
+/* Returns a bit mask of the time spans (enum recovery_figure_date_range) in whose totals an event
+ * on the day `on` counts. */
+static unsigned time_spans_containing_day(struct date on, struct report_period period)
+{
+    if (on.year == 0) return 1u << SPAN_TODAY;
+    if (days_since_1970_or_zero(on) > days_since_1970_or_zero(period.to)) return 0;
+    return 1u << SPAN_UNTIL |
+           (days_since_1970_or_zero(on) >= days_since_1970_or_zero(period.from) ? 1u << SPAN_PERIOD
+                                                                                : 0);
+}
+
+static void accumulate_recovery_figures(const struct recovery_figures *f, unsigned span_mask,
+                                        struct recovery_figures *to)
+{
+    for (size_t i = 0; i < RECOVERY_FIGURES_N; i++)
+        if (f->values[i] != 0 && (span_mask >> recovery_figure_definitions[i].span & 1) != 0 &&
+            __builtin_add_overflow(to->values[i], f->values[i], &to->values[i]))
+            to->values[i] = INT64_MAX;
+}
+
+/* --- adding up the recovery report ------------------------------------------------------------ */
+
+struct report_accumulator {
+    struct report_period     period;
+    struct memory_pool      *pool;
+    struct recovery_report  *out;
+    /* Totals for the time before the reporting period, and then for each month of the period. */
+    struct recovery_figures *months;
+    struct recovery_figures  stages[SUIT_STAGES_N][STAGE_DETAILS_N];
+};
+
+/* Finds or inserts the group's line; the lines are sorted by key. NULL: out of memory. */
+static struct recovery_report_line *find_or_add_report_line(struct recovery_report_lines *lines,
+                                                            struct report_group_label     group,
+                                                            struct memory_pool           *pool)
+{
+    const struct recovery_report_line fresh = {.group = group};
+    size_t                            at = 0;
+    for (size_t end = lines->n; at < end;) {
+        const size_t middle = at + (end - at) / 2;
+        const int    order = strcmp(lines->all[middle].group.key, group.key);
+        if (order == 0) return &lines->all[middle];
+        if (order < 0) at = middle + 1;
+        else end = middle;
+    }
+    POOL_APPEND(pool, *lines, &fresh);
+    if (pool->has_failed) return NULL;
+    memmove(&lines->all[at + 1], &lines->all[at], (lines->n - 1 - at) * sizeof fresh);
+    lines->all[at] = fresh;
+    return &lines->all[at];
+}
+
+static enum gz_err add_figures_to_report_line(struct report_accumulator     *x,
+                                              enum recovery_report_grouping  grouping,
+                                              struct report_group_label      group,
+                                              const struct recovery_figures *f, unsigned span_mask)
+{
+    if (span_mask == 0) return GZ_OK;
+    struct recovery_report_line *line =
+        find_or_add_report_line(&x->out->lines[grouping], group, x->pool);
+    if (line == NULL) return GZ_MEMORY;
+    accumulate_recovery_figures(f, span_mask, &line->figures);
+    return GZ_OK;
+}
+
+static enum gz_err add_event_to_report(void *ctx, const struct recovery_event *e)
+{
+    struct report_accumulator    *x = ctx;
+    const struct suit_figures    *suit = &e->suit->figures;
+    const unsigned                spans = time_spans_containing_day(e->on, x->period);
+    const struct recovery_figures f = recovery_event_figures(e);
+    accumulate_recovery_figures(&f, spans, &x->out->total);
+    if (e->kind == RECOVERY_OF_OPEN_SUIT)
+        accumulate_recovery_figures(
+            &f, spans,
+            &x->stages[suit->detail == DETAIL_FEE_SENT ? STAGE_FEE : suit->stage][suit->detail]);
+    if ((spans & 1u << SPAN_UNTIL) != 0) {
+        const int month =
+            (spans & 1u << SPAN_PERIOD) == 0
+                ? 0
+                : months_since_year_zero(e->on) - months_since_year_zero(x->period.from) + 1;
+        accumulate_recovery_figures(&f, spans, &x->months[month]);
+        if (e->on.year == x->period.to.year)
+            accumulate_recovery_figures(&f, 1u << SPAN_PERIOD, &x->out->year_so_far);
+        if (months_since_year_zero(e->on) == months_since_year_zero(x->period.to))
+            accumulate_recovery_figures(&f, 1u << SPAN_PERIOD, &x->out->month_so_far);
+    }
+    TRY(add_figures_to_report_line(x, RECOVERY_BY_BRANCH, e->suit->groups[REPORT_BRANCH], &f,
+                                   spans));
+    if (e->kind == RECOVERY_OF_NEW_SUIT) return GZ_OK;
+    return add_figures_to_report_line(x, RECOVERY_BY_OFFICER, e->officer, &f,
+                                      spans & ~(1u << SPAN_UNTIL));
+}
+
+/* Adds a report line for each of the period's `months_n` months, except for those before the first
+ * event. */
+static void add_report_lines_per_month(const struct report_accumulator *x, int months_n)
+{
+    static const struct recovery_figures nothing;
+    struct recovery_report_lines        *lines = &x->out->lines[RECOVERY_BY_MONTH];
+    for (int i = 1; i <= months_n; i++) {
+        const int month = months_since_year_zero(x->period.from) + i - 1;
+        accumulate_recovery_figures(&x->months[i - 1], 1u << SPAN_UNTIL, &x->months[i]);
+        if (lines->n == 0 && memcmp(&x->months[i], &nothing, sizeof nothing) == 0) continue;
+        const char *key = pool_copy_string(
+            x->pool, bytes_str(month_key((struct date){month / 12, month % 12 + 1, 1}).text));
+        const struct recovery_report_line line = {{key, key}, x->months[i]};
+        POOL_APPEND(x->pool, *lines, &line);
+    }
+}
+
+static void add_report_lines_per_suit_stage(const struct report_accumulator *x)
+{
+    for (enum suit_stage stage = 0; stage < SUIT_STAGES_N; stage++)
+        for (enum suit_substage detail = 0; detail < STAGE_DETAILS_N; detail++) {
+            const struct recovery_report_line line = {group_of_stage(stage, detail),
+                                                      x->stages[stage][detail]};
+            if (line.figures.values[RECOVERY_OPEN] > 0)
+                POOL_APPEND(x->pool, x->out->lines[RECOVERY_BY_STAGE], &line);
+        }
+}
+
+enum gz_err recovery_report_build(struct recovery_report_input from, struct report_period period,
+                                  struct recovery_report *out)
+{
+    const int span = months_since_year_zero(period.to) - months_since_year_zero(period.from) + 1;
+    const int months_n = span > 0 ? span : 0;
+    struct report_accumulator x = {.period = period, .pool = &from.suits->pool, .out = out};
+    *out = (struct recovery_report){0};
+    x.months = pool_alloc(x.pool, (size_t)(months_n + 1) * sizeof *x.months);
+    if (x.months == NULL) return GZ_MEMORY;
+    TRY(recovery_events_each(from, add_event_to_report, &x));
+    add_report_lines_per_month(&x, months_n);
+    add_report_lines_per_suit_stage(&x);
+    return pool_check_allocations(x.pool);
+}
+
+/* --- listing the events that make up one sum of the report ------------------------------------ */
+
+struct cell_event_collector {
+    struct recovery_report_cell cell;
+    struct memory_pool         *pool;
+    struct recovery_event_list *out;
+};
+
+static bool is_event_in_report_line(const struct recovery_event  *e,
+                                    enum recovery_report_grouping grouping, const char *group_key)
+{
+    const struct suit_figures *suit = &e->suit->figures;
+    switch (grouping) {
+    case RECOVERY_BY_MONTH: return e->on.year != 0 && strcmp(month_key(e->on).text, group_key) == 0;
+    case RECOVERY_BY_BRANCH: return strcmp(e->suit->groups[REPORT_BRANCH].key, group_key) == 0;
+    case RECOVERY_BY_OFFICER: return strcmp(e->officer.key, group_key) == 0;
+    case RECOVERY_BY_STAGE:
+        return e->kind == RECOVERY_OF_OPEN_SUIT &&
+               strcmp(group_of_stage(suit->stage, suit->detail).key, group_key) == 0;
+    default: return true;
+    }
+}
+
+static enum gz_err collect_event_if_in_report_cell(void *ctx, const struct recovery_event *e)
+{
+    const struct cell_event_collector *x = ctx;
+    const unsigned                span = 1u << recovery_figure_definitions[x->cell.figure].span;
+    const struct recovery_figures f = recovery_event_figures(e);
+    if (f.values[x->cell.figure] == 0 ||
+        (time_spans_containing_day(e->on, x->cell.period) & span) == 0 ||
+        !is_event_in_report_line(e, x->cell.grouping, x->cell.group_key))
+        return GZ_OK;
+    accumulate_recovery_figures(&f, span, &x->out->total);
+    POOL_APPEND(x->pool, *x->out, e);
+    return pool_check_allocations(x->pool);
+}
+
+static int compare_events_for_listing(const void *a, const void *b)
+{
+    const struct recovery_event *x = a, *y = b;
+    const int later = (months_since_year_zero(y->on) - months_since_year_zero(x->on)) * 31 +
+                      y->on.day - x->on.day;
+    const int64_t own = x->suit->figures.open_debt, other = y->suit->figures.open_debt;
+    if (later != 0) return later;
+    return own != other ? (own > other ? -1 : 1) : strcmp(y->suit->reference, x->suit->reference);
+}
+
+enum gz_err recovery_list_events_in_cell(struct recovery_report_input from,
+                                         struct recovery_report_cell  cell,
+                                         struct recovery_event_list  *out)
+{
+    *out = (struct recovery_event_list){0};
+    TRY(recovery_events_each(from, collect_event_if_in_report_cell,
+                             &(struct cell_event_collector){cell, &from.suits->pool, out}));
+    if (out->n > 0) qsort(out->all, out->n, sizeof *out->all, compare_events_for_listing);
+    return GZ_OK;
+}

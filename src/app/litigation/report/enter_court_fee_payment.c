@@ -1,0 +1,60 @@
+#include "app/litigation/report/enter_court_fee_payment.h"
+
+#include "app/litigation/lists/court_fee_status.h"
+#include "app/litigation/history/court_fee_payments.h"
+#include "app/litigation/history/suit_progress.h"
+#include "base/beijing.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "store/evidence/search.h"
+
+/* Checks an entry of a paid or refunded court fee. A date before the period for paying or refunding
+ * began is refused, because the deadline would then stay open. A payment is accepted even after the
+ * suit has ended, since accounting staff may not have known of the end. */
+static enum gz_err check_fee_entry(const struct loan_deadlines  *loan,
+                                   const struct court_fee_entry *entry, struct buf *why)
+{
+    const struct court_fee_status fee = court_fee_status_of_suit(
+        loan->history, loan_history_suit_by_reference(loan->history, entry->suit), &loan->rows);
+    struct date from = entry->is_refund ? fee.refund_from : fee.notice_on;
+    if (!entry->is_refund && fee.pay_by.year == 0 && fee.unpaid > 0)
+        from = loan_event_date(suit_last_event_of_kinds(loan->history, entry->suit, ON(FEE_DUE)));
+    if (from.year == 0 && !entry->is_refund && fee.paid > 0)
+        TRY(buf_add_all(why,
+                        fee.unconfirmed_payment.on.year == 0
+                            ? "法院已收到本笔诉讼费，或案件已结束，已无需办理"
+                            : "本笔已登记，或已无需办理",
+                        "：请刷新页面；确属重复付款的，请经办人在本案登记多缴的金额"));
+    else if (from.year == 0) TRY(buf_add_str(why, "本笔已登记，或已无需办理：请刷新页面"));
+    else if (!entry->is_refund && entry->displayed_due_fen != fee.unpaid)
+        TRY(buf_add_str(why, "应缴金额已变化：请按最新金额核对"));
+    else if (days_since_1970_or_zero(entry->on) < days_since_1970_or_zero(from))
+        TRY(buf_add_all(why, "日期早于期限起算日 ", iso_date_text_of(from).text,
+                        "：请核对；确属提前的，按起算日登记"));
+    else return GZ_OK;
+    return GZ_CONFLICT;
+}
+
+enum gz_err enter_court_fee_event(const struct litigation_context    *l,
+                                  const struct manual_record_context *by,
+                                  const struct court_fee_entry *entry, struct buf *why)
+{
+    DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
+    int64_t                                          loan_id = 0;
+    enum gz_err e = entry->loan.n == 0 ? GZ_MISSING : search_matter(l->db, entry->loan, &loan_id);
+    if (e == GZ_OK)
+        e = loan_deadlines_read(l, by->permit, loan_id, date_in_beijing(by->now), &loan);
+    if (e == GZ_MISSING) TRY(buf_add_str(why, "贷款不存在，或属于其他支行"));
+    TRY(e);
+    TRY(check_fee_entry(&loan, entry, why));
+    DEFER(json_unref)
+    json_t *event = json_pack("{s:s, s:s, s:o, s:s+}", "event",
+                              event_shapes[entry->is_refund ? EVENT_REFUNDED : EVENT_FEE_PAID].name,
+                              "suit", entry->suit, "on", json_of_date(entry->on), "reason",
+                              FEE_VOUCHER_FRONT, entry->voucher_no);
+    if (event == NULL) return GZ_MEMORY;
+    DEFER(deadline_action_request_fini)
+    struct deadline_action_request x = {
+        .context = *by, .deadlines = &loan, .input = event, .why = why};
+    return enter_manual_loan_event(&x);
+}

@@ -1,0 +1,125 @@
+#include "app/litigation/report/suit_snapshot_for_reports.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+void suit_report_snapshot_fini(struct suit_report_snapshot *s)
+{
+    pool_fini(&s->pool);
+}
+
+struct report_snapshot_copy_context {
+    const struct suit_report_query *from;
+    struct suit_report_snapshot    *to;
+};
+
+static const char *copy_text_into_report_pool(struct suit_report_snapshot *to, const char *text)
+{
+    return text == NULL || text[0] == 0 ? "" : pool_copy_string(&to->pool, bytes_str(text));
+}
+
+static struct report_group_label report_group_for_name(struct suit_report_snapshot *to,
+                                                       const char                  *name)
+{
+    const char *copy = copy_text_into_report_pool(to, name);
+    return (struct report_group_label){copy, copy};
+}
+
+/* Returns the report group of a loan's sub-branch. The group's key is the lender's name followed by
+ * the sub-branch's. Loans without a sub-branch are grouped under their lender's name. */
+static struct report_group_label group_of_branch(struct suit_report_snapshot *to,
+                                                 const struct loan_branch    *b)
+{
+    char full[sizeof b->lender + sizeof b->sub_branch];
+    (void)snprintf(full, sizeof full, "%s%s", b->lender, b->sub_branch);
+    struct report_group_label group = report_group_for_name(to, full);
+    if (b->sub_branch[0] != 0 && !to->pool.has_failed) group.name += strlen(b->lender);
+    return group;
+}
+
+static void copy_receipts_and_fee_payments(const struct suit_in_history *from,
+                                           struct suit_report_snapshot  *to,
+                                           struct suit_report_entry     *s)
+{
+    if (from->receipts.n > 0)
+        s->receipts.all = pool_alloc(&to->pool, from->receipts.n * sizeof *s->receipts.all);
+    for (; s->receipts.all != NULL && s->receipts.n < from->receipts.n; s->receipts.n++) {
+        struct suit_recovered_payment *r = &s->receipts.all[s->receipts.n];
+        const char **const             texts[] = {&r->way, &r->payer, &r->number, &r->record};
+        *r = from->receipts.all[s->receipts.n];
+        for (size_t i = 0; i < COUNT_OF(texts); i++)
+            *texts[i] = copy_text_into_report_pool(to, *texts[i]);
+    }
+    POOL_EACH(paid, from->fee_entered.payments) POOL_APPEND(&to->pool, s->fee_payments, paid);
+}
+
+static enum gz_err copy_suit_into_report(void *ctx, const struct suit_figures_view *m)
+{
+    const struct report_snapshot_copy_context *x = ctx;
+    struct suit_report_snapshot               *to = x->to;
+    if (!x->from->is_wanted(x->from->ctx, m->figures)) return GZ_OK;
+    struct suit_report_entry *s = pool_alloc(&to->pool, sizeof *s);
+    if (s == NULL) return GZ_MEMORY;
+    struct iso_date_text month = iso_date_text_of(m->figures->filed_on);
+    month.text[strlen("2026-01")] = 0;
+    *s = (struct suit_report_entry){
+        .reference = copy_text_into_report_pool(to, m->suit->reference),
+        .loan = copy_text_into_report_pool(to, m->history->id),
+        .borrower = copy_text_into_report_pool(to, m->history->borrower),
+        .contract_no = copy_text_into_report_pool(to, m->history->contract_no),
+        .case_number = copy_text_into_report_pool(to, m->suit->case_number),
+        .payment_code = copy_text_into_report_pool(to, m->suit->payment_code),
+        .voucher = copy_text_into_report_pool(to, m->suit->fee_sent.voucher),
+        .enforcement = copy_text_into_report_pool(to, m->enforcement_row_json),
+        .is_manually_entered = m->suit->is_entered,
+        .groups = {[REPORT_MONTH] = report_group_for_name(to, month.text),
+                   [REPORT_BRANCH] = group_of_branch(to, m->lent_by),
+                   [REPORT_OFFICER] = {"", ""},
+                   [REPORT_COURT] = report_group_for_name(to, m->suit->court)},
+        .figures = *m->figures};
+    if (x->from->with_payments) copy_receipts_and_fee_payments(m->suit, to, s);
+    POOL_APPEND(&to->pool, *to, &s);
+    return pool_check_allocations(&to->pool);
+}
+
+static int compare_reference_with_suit(const void *reference, const void *item)
+{
+    return strcmp(reference, (*(struct suit_report_entry *const *)item)->reference);
+}
+
+static int compare_suits_by_reference(const void *a, const void *b)
+{
+    return compare_reference_with_suit((*(struct suit_report_entry *const *)a)->reference, b);
+}
+
+static enum gz_err add_details_from_suit_cache(void *ctx, const struct cached_suit *cached)
+{
+    struct suit_report_snapshot *to = ctx;
+    struct suit_report_entry   **found = bsearch(cached->reference, (void *)to->all, to->n,
+                                                 sizeof(void *), compare_reference_with_suit);
+    if (found == NULL) return GZ_OK;
+    struct suit_report_entry *s = *found;
+    char                      account[24];
+    (void)snprintf(account, sizeof account, "%lld", (long long)cached->metadata.officer_id);
+    s->id = cached->metadata.id;
+    s->officer_id = cached->metadata.officer_id;
+    s->groups[REPORT_OFFICER] = (struct report_group_label){
+        copy_text_into_report_pool(to, account),
+        copy_text_into_report_pool(to, cached_suit_officer(cached).name)};
+    if (s->groups[REPORT_COURT].key[0] == 0)
+        s->groups[REPORT_COURT] = report_group_for_name(to, json_string_value(cached->court));
+    if (cached->claimed.is_known) suit_figures_set_claimed_amount(&s->figures, cached->claimed.sum);
+    return pool_check_allocations(&to->pool);
+}
+
+enum gz_err suit_report_snapshot_read(const struct suit_report_query *from,
+                                      struct suit_report_snapshot    *out)
+{
+    TRY(deadline_cache_each_suit(from->deadlines, from->who, from->today, copy_suit_into_report,
+                                 &(struct report_snapshot_copy_context){from, out}));
+    if (out->n == 0) return GZ_OK;
+    qsort((void *)out->all, out->n, sizeof(void *), compare_suits_by_reference);
+    return suit_list_cache_each(from->suit_cache, from->who, &(struct list_cache_cursor){0},
+                                add_details_from_suit_cache, out);
+}

@@ -1,0 +1,61 @@
+/* A copy of the filed suits that a user may see, joined from suit_list_cache and deadline_cache.
+ * Reports are computed from the copy, so that those caches are locked only briefly. */
+#pragma once
+#include "app/litigation/lists/suit_list_cache.h"
+
+enum report_grouping {
+    REPORT_MONTH,
+    REPORT_BRANCH,
+    REPORT_OFFICER,
+    REPORT_COURT,
+    REPORT_GROUPINGS_N
+};
+
+/* The days that a report covers, including the first and the last. */
+struct report_period {
+    struct date from, to;
+};
+
+/* A group of suits in a report, with a unique key and a display name. Two officers, or sub-branches
+ * of two lenders, may share a name, but never a key. */
+struct report_group_label {
+    const char *key, *name;
+};
+/* One filed suit as reports see it. Its strings are "" when unknown. */
+struct suit_report_entry {
+    const char *reference, *loan, *borrower, *contract_no, *case_number, *payment_code;
+    /* The voucher number of a fee payment that the court has not confirmed. */
+    const char *voucher;
+    /* The state of enforcement as JSON text (enforcement_list_row.h). */
+    const char *enforcement;
+    /* The suit is known only from events that staff have entered, so it has no web page. */
+    bool        is_manually_entered;
+    struct report_group_label      groups[REPORT_GROUPINGS_N];
+    struct suit_figures            figures;
+    /* The IDs of the suit and its officer; 0 for a suit that was not drafted in this system. */
+    int64_t                        id, officer_id;
+    /* The money received and the court fees paid. Both are copied only if the query sets
+     * `with_payments`. */
+    struct suit_recovered_payments receipts;
+    struct dated_sums fee_payments; /* the court fee payments that staff have entered */
+};
+struct suit_report_snapshot {
+    struct suit_report_entry **all;
+    size_t                     n;
+    struct memory_pool         pool;
+};
+void suit_report_snapshot_fini(
+    struct suit_report_snapshot *s); /* Wipes and frees; use with DEFER. */
+
+struct suit_report_query {
+    struct suit_list_cache          *suit_cache;
+    struct deadline_cache           *deadlines;
+    const struct permission_request *who;
+    struct date                      today;
+    /* A filter on the suits. The figures in `f` do not include the claimed amount yet. */
+    bool (*is_wanted)(const void *ctx, const struct suit_figures *f);
+    const void *ctx;
+    bool        with_payments;
+};
+enum gz_err suit_report_snapshot_read(const struct suit_report_query *from,
+                                      struct suit_report_snapshot    *out);

@@ -1,0 +1,37 @@
+/* Changes the settings of a sub-branch or of a contract template with a form of
+ * suit_settings_form.h. A change takes effect at once. */
+#pragma once
+#include "app/litigation/litigation_context.h"
+#include "app/litigation/settings/suit_settings_form.h"
+#include "app/loan/loan_facts_from_records.h"
+#include "store/people/user_account.h"
+
+enum { SETTING_REASON_MAX = 200 /* in characters */ };
+
+/* Lists the sub-branches and contract templates that can have settings: those named by loans or by
+ * the settings. Each is {"list", "for" (its identifying names), "title", "loans" (a count)}. If the
+ * loan `extra_loan` is not NULL, its sub-branch and template are included and marked "is_asked". */
+enum gz_err settings_list_branches_and_templates(const struct litigation_context *l,
+                                                 const struct loan_facts *extra_loan, json_t **out);
+/* Whether the user may change the settings of the sub-branch or contract template `names`. If
+ * `names` is NULL, any entry of `branches_and_templates` will do. A lender's head office may change
+ * its own sub-branches, and any template. If no entry names a lender, the user's own unit counts as
+ * the head office. */
+bool        settings_user_may_change(const struct permission_request *p,
+                                     const json_t *branches_and_templates, const json_t *names);
+
+struct settings_change_request {
+    const struct account      *who;
+    const struct setting_form *form;
+    json_t                    *scope_names; /* identifies the sub-branch or contract template */
+    bool                       is_for_all_branches; /* apply to all of the lender's sub-branches */
+    size_t                     seen_version; /* the version of the settings that the user saw */
+    const json_t              *values;
+    struct bytes               reason;
+    struct time                now;
+};
+/* Validates and stores a change of the settings, with who made it, when and why, and the old and
+ * new values. GZ_MALFORMED: a value is wrong or nothing changes. GZ_CONFLICT: somebody changed the
+ * same values after the user saw them. *why then has a message. */
+enum gz_err settings_apply_change(const struct litigation_context      *l,
+                                  const struct settings_change_request *c, struct buf *why);

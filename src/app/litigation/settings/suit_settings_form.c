@@ -1,0 +1,317 @@
+#include "app/litigation/settings/suit_settings_form.h"
+
+#include <string.h>
+
+#include "base/text.h"
+#include "base/wiped_buf.h"
+#include "host/json_path.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "intake/field_value.h"
+#include "intake/typed_cell.h"
+#include "litigation/loan/loan_claim.h"
+#include "litigation/court_document_generator.h"
+#include "litigation/suit_json_reader.h"
+
+enum { LINE_MAX_CHARACTERS = 200, LONG_MAX_CHARACTERS = 1000, VALUE_ROOM = 1024 };
+
+const struct setting_form setting_forms[] = {
+    {"lender", "原告", "branches", "按营业执照填写。"},
+    {"head", "负责人", "branches", "写入起诉状和负责人身份证明书。"},
+    {"service", "送达地址", "branches", "法院文书的收件地址。"},
+    {"agents", "代理人", "branches", "最多两名。如需删除某一代理人，请清空其各项信息。"},
+    {"court", "法院", "branches", "该支行的贷款均向此法院起诉。"},
+    {"terms", "计息规则", "branches", "合同记录未载明的，按此处设置计算；保存后将重新计算欠款。"},
+    {"account", "收款账户", "branches",
+     "本行接收还款、执行款和退费的账户，写入执行、调解和撤诉申请书。"
+     "通知和手机页面向担保人、有裁判的借款人和未记录还款账号的借款人显示。"},
+    {"text", "名称和条款", "texts", "条款编号按合同原文填写，例如“第五条”。"},
+};
+const size_t setting_forms_n = COUNT_OF(setting_forms);
+
+#define FIELD(form_, path_, label_, type_, ...)                                                    \
+    {                                                                                              \
+        .form = (form_), .path = path_, .label = label_, .type = SETTING_##type_, __VA_ARGS__      \
+    }
+#define MAY_LACK .need = SETTING_OPTIONAL
+#define AGENT_FIELD(at, who, member, label, type, ...)                                             \
+    FIELD("agents", "plaintiff/agents/" at "/" member, who label, type, .need = SETTING_TOGETHER,  \
+          __VA_ARGS__)
+#define AGENT(at, who)                                                                             \
+    AGENT_FIELD(at, who, "name", "姓名", TEXT), AGENT_FIELD(at, who, "employer", "单位", TEXT),    \
+        AGENT_FIELD(at, who, "post", "职务", TEXT),                                                \
+        AGENT_FIELD(at, who, "phone", "电话", PHONE,                                               \
+                    .hint = "通过法院网站立案须使用代理人本人的手机号，不能与负责人的相同。"),     \
+        AGENT_FIELD(at, who, "id_number", "身份证号", ID_NUMBER),                                  \
+        AGENT_FIELD(at, who, "special", "权限", TRUTH, .choices = "特别授权、一般授权")
+#define TERM(name, label, words, unset)                                                            \
+    FIELD("terms", "terms/" name, label, CHOICE, MAY_LACK, .choices = SETTING_UNSET "、" words,    \
+          .hint = "未设置时：" unset "。")
+
+const struct setting_field setting_fields[] = {
+    FIELD("lender", "plaintiff/name", "原告名称", TEXT),
+    FIELD("lender", "plaintiff/address", "原告住所地", TEXT),
+    FIELD("lender", "plaintiff/registered", "原告登记地", TEXT, MAY_LACK),
+    FIELD("lender", "plaintiff/credit_code", "原告信用代码", CREDIT_CODE),
+    FIELD("lender", "plaintiff/type", "原告类型", TEXT, .hint = "例如股份有限公司。"),
+    FIELD("lender", "plaintiff/ownership", "原告所有制", CHOICE,
+          .choices = "国有、国有控股、国有参股、民营、其他"),
+    FIELD("head", "plaintiff/head/name", "负责人姓名", TEXT),
+    FIELD("head", "plaintiff/head/post", "负责人职务", TEXT),
+    FIELD("head", "plaintiff/head/phone", "负责人电话", PHONE),
+    FIELD("head", "plaintiff/head/id_number", "负责人身份证号", ID_NUMBER),
+    FIELD("service", "plaintiff/service/address", "原告送达地址", TEXT),
+    FIELD("service", "plaintiff/service/receiver", "收件人", TEXT),
+    FIELD("service", "plaintiff/service/phone", "收件电话", PHONE),
+    FIELD("service", "plaintiff/service/email", "电子邮箱", EMAIL, MAY_LACK),
+    AGENT("0", "代理人一"),
+    AGENT("1", "代理人二"),
+    FIELD("court", "court", "受诉法院", COURT),
+    FIELD("court", "form", "起诉状表格", FORM, .hint = "受诉法院采用的示范文本的发布年份。"),
+    FIELD("court", "mediation", "考虑先行调解", CHOICE, .choices = "是、否、暂不确定"),
+    TERM("rest_days", "还款日遇节假日", "顺延、仅到期日顺延、不顺延", "顺延"),
+    FIELD("terms", "terms/grace_days", "宽限期天数", DAYS, MAY_LACK),
+    TERM("allocation", "还款顺序", "费用利息本金、先本后息、逾期90天后先本后息", "费用利息本金"),
+    TERM("compound_rule", "复利", "计收、不计收", "计收，并提醒复核人"),
+    TERM("day_base", "计息年天数", "360、365", "根据还款计划判断，无法判断时按 360"),
+    FIELD("account", "account/name", "户名", TEXT, .need = SETTING_TOGETHER),
+    FIELD("account", "account/number", "账号", ACCOUNT, .need = SETTING_TOGETHER),
+    FIELD("account", "account/bank", "开户行", TEXT, .need = SETTING_TOGETHER),
+    FIELD("text", "contract/title", "合同名称", TEXT),
+    FIELD("text", "contract/revolving", "是循环额度", TRUTH, .choices = "是、否"),
+    FIELD("text", "contract/clauses/rate", "利率条款", TEXT),
+    FIELD("text", "contract/clauses/penalty", "罚息条款", TEXT),
+    FIELD("text", "contract/clauses/compound", "复利条款", TEXT, MAY_LACK),
+    FIELD("text", "contract/clauses/acceleration", "提前到期条款", TEXT, MAY_LACK),
+    FIELD("text", "contract/clauses/costs", "费用承担条款", TEXT, MAY_LACK),
+    FIELD("text", "contract/clauses/service", "送达条款", TEXT, MAY_LACK),
+    FIELD("text", "contract/clauses/jurisdiction/no", "管辖条款", TEXT, .need = SETTING_TOGETHER),
+    FIELD("text", "contract/clauses/jurisdiction/text", "管辖条款原文", LONG,
+          .need = SETTING_TOGETHER),
+};
+const size_t setting_fields_n = COUNT_OF(setting_fields);
+
+const struct setting_form *setting_form_named(const char *key)
+{
+    for (size_t i = 0; i < setting_forms_n; i++)
+        if (strcmp(setting_forms[i].key, key) == 0) return &setting_forms[i];
+    return NULL;
+}
+
+bool setting_form_has_field(const struct setting_form *form, const struct setting_field *f)
+{
+    return strcmp(f->form, form->key) == 0;
+}
+
+/* --- displaying setting values ---------------------------------------------------------------- */
+
+static const char *boolean_choice_label(const struct setting_field *f, bool value)
+{
+    static const char *const labels[][2] = {{"否", "是"}, {"一般授权", "特别授权"}};
+    return labels[strstr(f->choices, labels[1][1]) != NULL][value];
+}
+
+const char *setting_value_as_text(const struct setting_field *f, const json_t *settings_row)
+{
+    const json_t *value = json_path_get(settings_row, f->path);
+    if (f->type == SETTING_TRUTH && json_is_boolean(value))
+        return boolean_choice_label(f, json_is_true(value));
+    return json_is_string(value) ? json_string_value(value) : "";
+}
+
+json_t *setting_masked_display_value(const struct setting_field *f, const json_t *row)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    const enum mask            mask = f->type == SETTING_ID_NUMBER ? MASK_ID : MASK_NONE;
+    if (mask_add(mask, bytes_str(setting_value_as_text(f, row)), &text) != GZ_OK) return NULL;
+    return json_of_bytes(buf_bytes(&text));
+}
+
+/* Returns a new array of the values that a user may choose for the field, or NULL for free text. */
+static json_t *setting_choices(const struct setting_field *f)
+{
+    DEFER(buf_fini) struct buf versions = {0};
+    const char                *labels = f->choices;
+    if (f->type == SETTING_FORM && complaint_template_append_version_list(&versions) == GZ_OK &&
+        buf_add_byte(&versions, 0) == GZ_OK)
+        labels = (const char *)versions.p;
+    json_t *list = labels == NULL ? NULL : json_array();
+    while (labels != NULL) {
+        const char *end = strstr(labels, "、");
+        json_array_append_new(
+            list, json_stringn(labels, end == NULL ? strlen(labels) : (size_t)(end - labels)));
+        labels = end == NULL ? NULL : end + strlen("、");
+    }
+    return list;
+}
+
+/* --- validating one setting value ------------------------------------------------------------- */
+
+static bool is_email(struct bytes text)
+{
+    const size_t       at = bytes_find(text, '@');
+    const struct bytes host = bytes_slice(text, at, text.n);
+    return at > 0 && bytes_find(host, '.') + 1 < host.n && text_is_plain(text) &&
+           bytes_find(text, ' ') == text.n;
+}
+
+/* Applies the checks that are specific to settings, such as the form of a court's name. Returns an
+ * error message, or NULL if the text is valid. */
+static const char *setting_text_error(const struct setting_field *f, struct bytes text)
+{
+    const struct loan_field_name_and_value days = {BYTES_LIT("grace_days"), text};
+    if (!suit_text_is_printable(text)) return "含有无法打印的字符，请删除或改用常用字";
+    if (f->type == SETTING_COURT && !bytes_ends(text, BYTES_LIT("法院")))
+        return "请填写法院全称，例如“云汀市青棠区人民法院”";
+    if (f->type == SETTING_EMAIL && !is_email(text)) return "格式应为 name@example.com";
+    return f->type == SETTING_DAYS && !loan_contract_fallback_value_is_valid(days)
+               ? "请只填写天数，例如 3"
+               : NULL;
+}
+
+/* The context for the callbacks that validate a setting's value as entered by the user. */
+struct setting_read_context {
+    const struct setting_field *field;
+    struct time                 now;
+};
+
+/* Normalises and validates a text as intake does a record's field, so that names, identity numbers
+ * and credit codes are written alike in settings and records. */
+static enum gz_err validate_entered_setting_text(struct form_value *v)
+{
+    const struct setting_read_context *r = v->form->ctx;
+    const enum setting_type            type = r->field->type;
+    struct kind_field                  field = {
+                         .max = v->field->max, .not_before = -1, .document = -1, .when_field = -1};
+    DEFER(wiped_buf_fini) struct buf room = {0};
+    struct conversion                conversion = {.trim = true};
+    struct field_value               made = {0};
+    struct bytes                     text = v->text;
+    enum cell_defect                 defect;
+    field.type = type == SETTING_ID_NUMBER     ? FIELD_ID_NUMBER
+                 : type == SETTING_CREDIT_CODE ? FIELD_CREDIT_CODE
+                 : type == SETTING_ACCOUNT     ? FIELD_ACCOUNT
+                                               : FIELD_TEXT;
+    TRY(buf_reserve(&room, 12 * text.n + CONVERSION_ROOM + VALUE_ROOM));
+    struct arena arena = {.p = room.p, .cap = room.cap};
+    typed_cell_configure_conversion(&field, &conversion);
+    TRY(conversion_apply(&conversion, text, &arena, &text, &defect));
+    if (text.n == 0 || bytes_eq(text, BYTES_LIT(SETTING_UNSET)))
+        return v->field->is_optional ? form_set_value(v, json_null())
+                                     : form_reject_value(v, "未填写");
+    TRY(field_value_make(&field, text, r->now, &arena, &made));
+    const char *wrong = made.defect != CELL_NONE ? made.hint : setting_text_error(r->field, text);
+    if (wrong != NULL) return form_reject_value(v, wrong);
+    return form_set_value(v, json_stringn((const char *)text.p, text.n));
+}
+
+static enum gz_err read_setting_choice(struct form_value *v)
+{
+    const struct setting_read_context *r = v->form->ctx;
+    if (r->field->type == SETTING_TRUTH) return form_set_value(v, json_boolean(v->number == 0));
+    return bytes_eq(v->text, BYTES_LIT(SETTING_UNSET)) ? form_set_value(v, json_null()) : GZ_OK;
+}
+
+static struct form_field form_field_for_setting(const struct setting_field *f,
+                                                const json_t               *choices)
+{
+    const bool is_long = f->type == SETTING_LONG, is_phone = f->type == SETTING_PHONE;
+    return (struct form_field){.key = f->path,
+                               .label = f->label,
+                               .type = choices != NULL ? TYPED_CHOICE
+                                       : is_phone      ? TYPED_PHONE
+                                       : is_long       ? TYPED_LONG
+                                                       : TYPED_TEXT,
+                               .is_optional = f->need == SETTING_OPTIONAL,
+                               .hint = f->hint,
+                               .max = is_long ? LONG_MAX_CHARACTERS : LINE_MAX_CHARACTERS,
+                               .options = choices,
+                               .check = choices != NULL ? read_setting_choice
+                                        : is_phone      ? NULL
+                                                        : validate_entered_setting_text};
+}
+
+json_t *setting_field_json(const struct setting_field *f, const char *initial_value)
+{
+    DEFER(json_unref) json_t *choices = setting_choices(f);
+    struct form_field         field = form_field_for_setting(f, choices);
+    field.is_optional = f->need != SETTING_REQUIRED;
+    field.initial_value = initial_value;
+    return form_field_to_json(&field);
+}
+
+/* --- reading and validating a whole settings form --------------------------------------------- */
+
+static struct bytes parent_path_of_field(const struct setting_field *f)
+{
+    return bytes_slice(bytes_str(f->path), 0, (size_t)(strrchr(f->path, '/') - f->path));
+}
+
+/* Whether any text field in the same group as `f`, such as one agent's fields, is filled in. A
+ * choice does not count, because the page offers no way to clear a choice. */
+static bool is_any_field_in_group_filled(const struct setting_field *f, const json_t *values)
+{
+    for (const struct setting_field *o = setting_fields; o < setting_fields + setting_fields_n; o++)
+        if (o->need == SETTING_TOGETHER && o->type != SETTING_TRUTH &&
+            bytes_eq(parent_path_of_field(o), parent_path_of_field(f)) &&
+            form_trim_whitespace(json_member_bytes(values, o->path)).n > 0)
+            return true;
+    return false;
+}
+
+/* Converts the plaintiff's "agents" into an array. Setting paths such as "agents/0/name" have built
+ * it as an object with the keys "0" and "1". */
+static enum gz_err convert_agents_to_array(json_t *plaintiff)
+{
+    json_t     *agents = json_object_get(plaintiff, "agents"), *agent;
+    const char *place;
+    if (agents == NULL) return GZ_OK;
+    json_t *list = json_array();
+    json_object_foreach(agents, place, agent) {
+        if (json_is_string(json_object_get(agent, "name"))) json_array_append(list, agent);
+    }
+    return json_put(plaintiff, "agents", list);
+}
+
+enum gz_err setting_form_read(const struct setting_form *form, const json_t *values,
+                              struct time now, json_t **patch, struct buf *why)
+{
+    DEFER(json_unref) json_t    *made = json_object();
+    struct setting_read_context  r = {.now = now};
+    DEFER(form_fini) struct form typed = {.body = values, .ctx = &r};
+    for (r.field = setting_fields; r.field < setting_fields + setting_fields_n; r.field++) {
+        if (!setting_form_has_field(form, r.field)) continue;
+        DEFER(json_unref) json_t *choices = setting_choices(r.field);
+        const struct form_field   field = form_field_for_setting(r.field, choices);
+        if (r.field->need != SETTING_TOGETHER || is_any_field_in_group_filled(r.field, values))
+            form_read_field(&typed, &field);
+        json_t *value = json_object_get(typed.values, field.key);
+        TRY(json_path_set(made, field.key, value != NULL ? json_incref(value) : json_null()));
+    }
+    TRY(form_finish_and_report_errors(&typed, why));
+    TRY(convert_agents_to_array(json_object_get(made, "plaintiff")));
+    *patch = json_incref(made);
+    return GZ_OK;
+}
+
+enum gz_err setting_form_validate_stored_values(const struct setting_form *form, const json_t *row,
+                                                struct time now, json_t **patch, struct buf *why)
+{
+    DEFER(json_unref) json_t *values = json_object();
+    for (const struct setting_field *f = setting_fields; f < setting_fields + setting_fields_n; f++)
+        if (setting_form_has_field(form, f))
+            json_object_set_new(values, f->path, json_string(setting_value_as_text(f, row)));
+    return setting_form_read(form, values, now, patch, why);
+}
+
+bool setting_form_is_incomplete(const struct setting_form *form, const json_t *row, struct time now)
+{
+    DEFER(json_unref) json_t  *patch = NULL;
+    DEFER(buf_fini) struct buf why = {0};
+    if (setting_form_validate_stored_values(form, row, now, &patch, &why) != GZ_OK) return true;
+    /* The settings must have a list of the plaintiff's agents, even an empty one. The list may have
+     * at most two agents, because the form has room for only two. */
+    const json_t *agents = json_path_get(row, "plaintiff/agents");
+    return json_path_get(patch, "plaintiff/agents") != NULL &&
+           (!json_is_array(agents) || json_array_size(agents) > 2);
+}

@@ -1,0 +1,23 @@
+/* Applies corrections of records to a suit. A correction overrides data collected by RPA robots,
+ * the settings, and values entered by staff. Only a manual edit of the suit made after the
+ * correction overrides it in turn. */
+#pragma once
+#include <jansson.h>
+
+#include "app/loan/loan_facts_from_records.h"
+
+/* Writes the values of corrected records back into `suit`. `recorded` is the suit as built from the
+ * records alone; `suit` starts with the same defendants. `collected` has the RPA robots' results,
+ * or is NULL. `edit_seqs` maps each manually edited field to the edit's sequence number. */
+enum gz_err suit_reapply_record_corrections(const struct loan_facts *f, const json_t *recorded,
+                                            const json_t *collected, const json_t *edit_seqs,
+                                            json_t *suit);
+/* Adds to `provenance` the latest correction of each value that robots have collected, in the
+ * format of suit_fact_provenance.h: {"/defendants/0/employer":
+ * {"label","value","record","system","at","id"}}. */
+enum gz_err suit_add_provenance_of_corrections(const struct loan_facts *f, const json_t *robot_data,
+                                               const json_t *suit, json_t *provenance);
+/* Whether the defendant's record had this identity number or credit code before a correction.
+ * `id_field` says which: "id_number" or "credit_code". */
+bool        defendant_had_id_before_correction(const struct loan_facts *f, const json_t *defendant,
+                                               const char *id_field, struct bytes number);

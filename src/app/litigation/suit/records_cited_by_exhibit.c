@@ -1,0 +1,75 @@
+#include "app/litigation/suit/records_cited_by_exhibit.h"
+
+#include <stdlib.h>
+
+#include "app/loan/court_visible_fields.h"
+#include "app/verify/report_fixing.h"
+#include "base/text.h"
+#include "litigation/exhibit_source_citation.h"
+
+const struct voucher_record *loan_record_by_evidence_number(const struct loan_facts *f,
+                                                            struct bytes             id)
+{
+    for (size_t i = 0; i < f->rows.records_n; i++)
+        if (bytes_eq(f->rows.records[i].id, id)) return &f->rows.records[i];
+    return NULL;
+}
+
+static struct cited_record citation_entry_for_record(int64_t                      matter_id,
+                                                     const struct voucher_record *r)
+{
+    return (struct cited_record){r->id, r->matter_id == matter_id ? r->entry_seq : 0};
+}
+
+/* Whether the record `correction` corrects a field of the record `corrected` that a court may see.
+ * Other corrections are not cited, because they may hold an account number. */
+static bool corrects_court_visible_field(const struct voucher_record *correction,
+                                         const struct voucher_record *corrected)
+{
+    return bytes_eq(correction->corrects, corrected->id) && correction->corrected_name.n > 0 &&
+           court_may_see_record_field(corrected->kind, correction->corrected_name);
+}
+
+enum gz_err cited_records_write_citation(const struct loan_facts            *f,
+                                         const struct voucher_record *const *records, size_t n,
+                                         struct buf *out, size_t *cited_n)
+{
+    struct cited_record *list = calloc(f->rows.records_n + 1, sizeof *list);
+    size_t               found = 0;
+    if (list == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        const struct voucher_record *r = &f->rows.records[i];
+        size_t                       k = 0;
+        while (k < n && records[k] != r && !corrects_court_visible_field(r, records[k])) k++;
+        if (k < n) list[found++] = citation_entry_for_record(f->matter_id, r);
+    }
+    const enum gz_err e = exhibit_citation_encode(list, found, out);
+    free(list);
+    *cited_n = found;
+    return e;
+}
+
+void cited_records_fini(struct cited_records *c)
+{
+    free((void *)c->rows);
+    *c = (struct cited_records){0};
+}
+
+enum gz_err cited_records_find(const struct loan_facts *f, const struct voucher_record *exhibit,
+                               struct cited_records *out)
+{
+    const struct bytes citation = voucher_recorded(exhibit, BYTES_LIT("records"));
+    uint64_t           stated_n = 0;
+    if (!is_record_kind_suit_exhibit(exhibit->kind)) return GZ_OK;
+    out->rows = (const struct voucher_record **)calloc(f->rows.records_n + 1, sizeof(void *));
+    if (out->rows == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        const struct voucher_record *r = &f->rows.records[i];
+        if (exhibit_citation_includes_record(citation,
+                                             citation_entry_for_record(exhibit->matter_id, r)))
+            out->rows[out->n++] = r;
+    }
+    (void)!text_to_u64(voucher_recorded(exhibit, BYTES_LIT("records_n")), UINT64_MAX, &stated_n);
+    out->is_complete = out->n == stated_n;
+    return GZ_OK;
+}

@@ -1,0 +1,22 @@
+/* A suit's evidence list. The suit stores it in two fields: "evidence" has the main items, and
+ * "annexes" the items that support or qualify them, which are numbered after the main ones. */
+#pragma once
+#include <jansson.h>
+
+#include "app/loan/verify_evidence.h"
+
+/* Returns a new array of the suit's evidence items in numbered order. The items are not copied. */
+json_t     *suit_evidence_list_items(const json_t *suit);
+/* Stores each item in the suit's "evidence" or "annexes". */
+enum gz_err suit_evidence_store_items(json_t *suit, const json_t *items);
+
+/* Returns the recorded file that an evidence item presents. Items from earlier releases always
+ * present their record's first file. */
+struct evidence_file suit_evidence_item_file(const json_t *item);
+/* Whether the item of evidence harms the bank's case. Staff can neither omit nor replace it. */
+bool                 suit_evidence_is_adverse_to_bank(const json_t *item);
+
+enum { EVIDENCE_KEY_SIZE = 64 };
+/* Writes a unique key for a file of evidence: its record's evidence number, followed by "/2" for
+ * the record's second file. */
+const char *evidence_file_unique_id(struct evidence_file file, char out[EVIDENCE_KEY_SIZE]);

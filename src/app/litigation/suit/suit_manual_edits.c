@@ -1,0 +1,287 @@
+#include "app/litigation/suit/suit_manual_edits.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "app/litigation/suit/apply_record_corrections.h"
+#include "app/record/loan_text_encryption.h"
+#include "base/wiped_buf.h"
+#include "host/json_path.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "litigation/lenient_text_compare.h"
+#include "store/evidence/audit.h"
+#include "store/litigation/manual_suit_edit.h"
+
+#define SEALED_AS BYTES_LIT("mending")
+
+/* --- storing and reading manual edits --------------------------------------------------------- */
+
+struct manual_edit_decrypt_context {
+    const struct bank *bank;
+    struct db         *db;
+    json_t            *list;
+};
+
+static enum gz_err decrypt_manual_edit(void *ctx, const struct manual_suit_edit *m)
+{
+    const struct manual_edit_decrypt_context *x = ctx;
+    DEFER(wiped_buf_fini) struct buf          text = {0};
+    TRY(loan_text_decrypt(x->bank, x->db, m->matter_id, SEALED_AS, m->encrypted_edit, &text));
+    json_t *correction = json_parse(buf_bytes(&text));
+    if (json_array_append_new(x->list, correction) != 0) return GZ_CORRUPT;
+    DEFER(json_unref)
+    json_t *known = json_pack("{s:I, s:I, s:o}", "id", (json_int_t)m->id, "at_ms",
+                              (json_int_t)m->at_ms, "slot", json_sprintf("%lld", (long long)m->id));
+    return json_object_update_missing(correction, known) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+enum gz_err suit_manual_edits_read(const struct bank *bank, struct db *db, int64_t loan_id,
+                                   json_t **out)
+{
+    DEFER(json_unref) json_t              *list = json_array();
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
+    if (list == NULL) return GZ_MEMORY;
+    TRY(manual_suit_edit_list(db, loan_id, decrypt_manual_edit,
+                              &(struct manual_edit_decrypt_context){bank, db, list}));
+    *out = json_incref(list);
+    return GZ_OK;
+}
+
+enum gz_err suit_manual_edits_add(const struct bank *bank, struct db *db,
+                                  const struct loan_facts *f, const struct account *by,
+                                  struct time now, json_t *edit)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0}, sealed = {0};
+    const uint64_t                   seq = loan_facts_newest_record_seq(f);
+    if (json_object_set_new(edit, "seq", json_integer((json_int_t)seq)) != 0 ||
+        json_object_set_new(edit, "by", json_string(by->person)) != 0)
+        return GZ_MEMORY;
+    const size_t n = json_dumpb(edit, NULL, 0, JSON_COMPACT);
+    TRY(buf_reserve(&text, n));
+    text.n = json_dumpb(edit, (char *)text.p, n, JSON_COMPACT);
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
+    TRY(loan_text_encrypt(bank, db, f->matter_id, SEALED_AS, buf_bytes(&text), &sealed));
+    const struct manual_suit_edit row = {.matter_id = f->matter_id,
+                                         .editor_id = by->id,
+                                         .at_ms = time_to_ms(now),
+                                         .encrypted_edit = buf_bytes(&sealed)};
+    const struct audit            audit_entry = {.at_ms = row.at_ms,
+                                                 .action = BYTES_LIT("suit_mended"),
+                                                 .matter = bytes_str(f->matter),
+                                                 .who = bytes_str(by->name),
+                                                 .detail = json_member_bytes(edit, "topic")};
+    DB_BEGIN(db);
+    TRY(manual_suit_edit_add(db, &row));
+    TRY(audit_add(db, &audit_entry));
+    return db_commit(db);
+}
+
+int64_t suit_manual_edits_newest_id(const json_t *edits)
+{
+    const json_t *last = json_array_get(edits, json_array_size(edits) - 1);
+    return json_member_int(last, "id");
+}
+
+const json_t *suit_manual_edit_that_added_item(const json_t *edits, const json_t *item)
+{
+    const json_t *found = NULL;
+    JSON_EACH(correction, edits)
+        JSON_EACH(step, json_object_get(correction, "steps"))
+            if (json_equal(json_object_get(step, "add"), item)) found = correction;
+    return found;
+}
+
+/* --- naming and identifying defendants -------------------------------------------------------- */
+
+const char *defendant_name(const json_t *defendant)
+{
+    const char *name = json_member_str(defendant, "name");
+    return name[0] != 0 ? name : json_member_str(json_object_get(defendant, "operator"), "name");
+}
+
+const char *defendant_id_number_or_name(const json_t *defendant)
+{
+    static const char *const numbers[] = {"credit_code", "id_number", "operator/id_number"};
+    for (size_t i = 0; i < COUNT_OF(numbers); i++) {
+        const char *number = json_string_value(json_path_get(defendant, numbers[i]));
+        if (number != NULL) return number;
+    }
+    return defendant_name(defendant);
+}
+
+struct party_namesake_suffix defendant_disambiguating_suffix(const json_t *defendants,
+                                                             const json_t *defendant)
+{
+    struct namesake_label_input own = {bytes_str(defendant_name(defendant)),
+                                       bytes_str(defendant_id_number_or_name(defendant)), 0};
+    JSON_EACH(other, defendants)
+        namesake_extend_suffix_until_distinct(&own, bytes_str(defendant_name(other)),
+                                              bytes_str(defendant_id_number_or_name(other)));
+    return party_namesake_suffix_of(&own);
+}
+
+json_t *defendant_unique_display_name(const json_t *defendants, const json_t *defendant)
+{
+    return json_sprintf("%s%s", defendant_name(defendant),
+                        defendant_disambiguating_suffix(defendants, defendant).text);
+}
+
+bool defendant_matches_name(const json_t *defendant, struct bytes text)
+{
+    const struct bytes name = bytes_str(defendant_name(defendant));
+    return bytes_eq(name, text) ||
+           party_label_matches(text, name, bytes_str(defendant_id_number_or_name(defendant)));
+}
+
+/* Whether the text is the defendant's name, or an identity number or credit code that he had before
+ * a correction. A stored edit identifies a defendant by name if he had no number at the time. */
+static bool defendant_had_id_number_or_name(const struct loan_facts *f, const json_t *defendant,
+                                            struct bytes id_number_or_name)
+{
+    return defendant_had_id_before_correction(f, defendant, "credit_code", id_number_or_name) ||
+           defendant_had_id_before_correction(f, defendant, "id_number", id_number_or_name) ||
+           defendant_matches_name(defendant, id_number_or_name);
+}
+
+size_t defendant_find_index(const struct loan_facts *f, const json_t *defendants,
+                            const char *id_number_or_name)
+{
+    const json_t *d;
+    size_t        i;
+    json_array_foreach(defendants, i, d)
+        if (id_numbers_match(bytes_str(defendant_id_number_or_name(d)),
+                             bytes_str(id_number_or_name)))
+            return i;
+    size_t found = 0, n = 0;
+    json_array_foreach(defendants, i, d) {
+        if (id_number_or_name[0] == 0 ||
+            !defendant_had_id_number_or_name(f, d, bytes_str(id_number_or_name)))
+            continue;
+        found = i;
+        n++;
+    }
+    return n == 1 ? found : json_array_size(defendants);
+}
+
+/* --- applying the steps of a manual edit ------------------------------------------------------ */
+
+/* Returns the name of the JSON field in which an item of this list (collateral or evidence) names
+ * the party that it concerns. */
+static const char *party_field_name_for_list(const char *list_name)
+{
+    return strcmp(list_name, "collateral") == 0 ? "owner" : "about";
+}
+
+/* Applies an edit's "add" or "drop" step to a list of the suit. If `party_label` is not NULL, it is
+ * written into the item as the name of the party concerned. */
+static enum gz_err add_or_drop_list_item(json_t *list, const json_t *step, json_t *party_label)
+{
+    const json_t *added = json_object_get(step, "add");
+    DEFER(json_unref)
+    json_t *item = json_deep_copy(added != NULL ? added : json_object_get(step, "drop"));
+    if (party_label != NULL)
+        json_object_set(item, party_field_name_for_list(json_member_str(step, "list")),
+                        party_label);
+    if (added != NULL) return json_array_append(list, item) == 0 ? GZ_OK : GZ_MEMORY;
+    size_t at = 0;
+    while (at < json_array_size(list) && !json_equal(json_array_get(list, at), item)) at++;
+    (void)json_array_remove(list, at);
+    return GZ_OK;
+}
+
+json_t *suit_manual_edits_apply_to_costs(const json_t *edits, const json_t *costs)
+{
+    DEFER(json_unref) json_t *list = json_is_array(costs) ? json_deep_copy(costs) : json_array();
+    JSON_EACH(correction, edits)
+        JSON_EACH(step, json_object_get(correction, "steps"))
+            if (strcmp(json_member_str(step, "list"), "costs") == 0 &&
+                add_or_drop_list_item(list, step, NULL) != GZ_OK)
+                return NULL;
+    return json_incref(list);
+}
+
+static void rename_party_in_list(json_t *suit, const char *list, const char *old_name,
+                                 json_t *new_name)
+{
+    JSON_EACH(item, json_object_get(suit, list))
+        if (strcmp(json_member_str(item, party_field_name_for_list(list)), old_name) == 0)
+            json_object_set(item, party_field_name_for_list(list), new_name);
+}
+
+static enum gz_err apply_set_field_step(json_t *suit, json_t *party, const json_t *step)
+{
+    const char *member = json_member_str(step, "member");
+    json_t     *value = json_object_get(step, "value"), *owner = party != NULL ? party : suit;
+    if (value == NULL) (void)json_object_del(owner, member);
+    /* Setting the field fails if its path leads through a value that is not a JSON object. That
+     * error is ignored, because the suit's validation reports it. */
+    const enum gz_err e =
+        value == NULL ? GZ_OK : json_path_set(owner, member, json_deep_copy(value));
+    return e == GZ_MALFORMED ? GZ_OK : e;
+}
+
+static enum gz_err add_or_merge_defendant(json_t *defendants, json_t *existing, const json_t *added)
+{
+    json_t   *own = json_deep_copy(added);
+    const int failed = existing != NULL ? json_object_update_recursive(existing, own)
+                                        : json_array_append(defendants, own);
+    json_decref(own);
+    return failed == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err apply_manual_edit_step(const struct loan_facts *f, const json_t *step,
+                                          json_t *seq, json_t *suit, json_t *edit_seqs)
+{
+    json_t      *defendants = json_object_get(suit, "defendants");
+    const char  *key = json_member_str(step, "party"), *list = json_member_str(step, "list");
+    const size_t at = key[0] == 0 ? SIZE_MAX : defendant_find_index(f, defendants, key);
+    json_t      *party = json_array_get(defendants, at);
+    if (json_object_get(step, "joins") != NULL)
+        return add_or_merge_defendant(defendants, party, json_object_get(step, "joins"));
+    if (strcmp(list, "costs") == 0 || (key[0] != 0 && party == NULL)) return GZ_OK;
+    if (list[0] != 0) {
+        if (!json_is_array(json_object_get(suit, list)))
+            json_object_set_new(suit, list, json_array());
+        DEFER(json_unref)
+        json_t *label = party == NULL ? NULL : defendant_unique_display_name(defendants, party);
+        return add_or_drop_list_item(json_object_get(suit, list), step, label);
+    }
+    char        place[128];
+    const char *member = json_member_str(step, "member");
+    if (party == NULL) (void)snprintf(place, sizeof place, "/%s", member);
+    else (void)snprintf(place, sizeof place, "/defendants/%zu/%s", at, member);
+    json_object_set(edit_seqs, place, seq);
+    return apply_set_field_step(suit, party, step);
+}
+
+/* Applies one step of a manual edit, and then updates the names by which collateral and evidence
+ * refer to defendants. Such a name changes if the step changes a defendant's name or number, or
+ * adds somebody of the same name. */
+static enum gz_err apply_edit_step_and_update_names(const struct loan_facts *f, const json_t *step,
+                                                    json_t *seq, json_t *suit, json_t *edit_seqs)
+{
+    DEFER(json_unref) json_t *before = json_array();
+    const json_t             *defendants = json_object_get(suit, "defendants");
+    JSON_EACH(d, defendants) TRY(json_append(before, defendant_unique_display_name(defendants, d)));
+    TRY(apply_manual_edit_step(f, step, seq, suit, edit_seqs));
+    for (size_t i = 0; i < json_array_size(before); i++) {
+        const json_t *old = json_array_get(before, i);
+        DEFER(json_unref)
+        json_t *now = defendant_unique_display_name(defendants, json_array_get(defendants, i));
+        if (json_string_length(old) == 0 || json_equal(old, now)) continue;
+        rename_party_in_list(suit, "collateral", json_string_value(old), now);
+        rename_party_in_list(suit, "evidence", json_string_value(old), now);
+    }
+    return GZ_OK;
+}
+
+enum gz_err suit_manual_edits_apply(const struct loan_facts *f, const json_t *edits, json_t *suit,
+                                    json_t *edit_seqs)
+{
+    JSON_EACH(correction, edits)
+        JSON_EACH(step, json_object_get(correction, "steps"))
+            TRY(apply_edit_step_and_update_names(f, step, json_object_get(correction, "seq"), suit,
+                                                 edit_seqs));
+    return GZ_OK;
+}

@@ -1,0 +1,225 @@
+#include "app/litigation/suit/suit_parties_from_records.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/litigation/suit/suit_manual_edits.h"
+#include "app/loan/loan_claim_calculation.h"
+#include "app/loan/party_classification.h"
+#include "base/text.h"
+#include "host/json_type_conversions.h"
+#include "litigation/repayment_method_wording.h"
+#include "litigation/lenient_text_compare.h"
+
+static void copy_person_fields(json_t *to, const struct loan_facts *f,
+                               const struct voucher_record *r, const char *name_field)
+{
+    json_member_set(to, "name", loan_field_value(f, r, name_field));
+    json_member_set(to, "id_number", loan_field_value(f, r, "id_number"));
+    json_member_set(to, "people", loan_field_value(f, r, "people"));
+    json_member_set(to, "address", loan_field_value(f, r, "address"));
+}
+
+static json_t *legal_representative_of_firm(const struct loan_facts     *f,
+                                            const struct voucher_record *r)
+{
+    json_t *head = json_object();
+    json_member_set(head, "name", loan_field_value(f, r, "person.name"));
+    json_member_set(head, "phone", loan_field_value(f, r, "phone"));
+    return head;
+}
+
+static bool is_record_field_corrected(const struct loan_facts *f, const struct voucher_record *r,
+                                      const char *field)
+{
+    const struct voucher_text value = loan_field_with_correction(f, r, field);
+    return value.by != NULL && !bytes_eq(value.text, value.original);
+}
+
+static json_t *build_defendant_from_record(const struct loan_facts     *f,
+                                           const struct voucher_record *r, const char *role,
+                                           const char *kind)
+{
+    json_t *d = json_pack("{s:s, s:s}", "role", role, "kind", kind);
+    if (strcmp(kind, "person") == 0) copy_person_fields(d, f, r, "name");
+    else {
+        json_member_set(d, "name", loan_field_value(f, r, "name"));
+        json_member_set(d, "credit_code", loan_field_value(f, r, "credit_code"));
+        json_member_set(d, "address", loan_field_value(f, r, "address"));
+    }
+    if (strcmp(kind, "firm") == 0)
+        json_object_set_new(d, "head", legal_representative_of_firm(f, r));
+    if (strcmp(kind, "trader") == 0) {
+        /* If the licence has no trade name (字号), the record has the operator's name instead. */
+        if (bytes_eq(loan_field_value(f, r, "name"), loan_field_value(f, r, "person.name")))
+            json_object_del(d, "name");
+        json_t *proprietor = json_object();
+        copy_person_fields(proprietor, f, r, "person.name");
+        json_object_set_new(d, "operator", proprietor);
+    }
+    json_member_set(d, "phone", loan_field_value(f, r, "phone"));
+    json_member_set(d, "service_address", loan_field_value(f, r, "service_address"));
+    json_member_set(d, "e_service", loan_field_value(f, r, "e_service"));
+    /* Marks corrected contact details. Court documents say that the contract agreed on the
+     * telephone number and service address, which may be untrue of corrected values. */
+    if (is_record_field_corrected(f, r, "phone") ||
+        is_record_field_corrected(f, r, "service_address"))
+        json_object_set_new(d, "is_contact_corrected", json_true());
+    return d;
+}
+
+/* Returns the guarantee's terms from the guarantor's record, or NULL if the record lacks the mode
+ * (joint or general). */
+static json_t *guarantee_terms_from_record(const struct loan_facts     *f,
+                                           const struct voucher_record *r)
+{
+    const struct bytes mode = loan_field_value(f, r, "guarantee.mode");
+    const struct bytes recorded_day = loan_field_value(f, r, "guarantee.signed_on");
+    uint64_t           months = 0;
+    struct date        day;
+    if (mode.n == 0) return NULL;
+    json_t *g =
+        json_pack("{s:s}", "mode", bytes_eq(mode, BYTES_LIT("一般保证")) ? "general" : "joint");
+    json_member_set(g, "title", loan_field_value(f, r, "guarantee.title"));
+    json_member_set(g, "max", loan_field_value(f, r, "guarantee.max"));
+    if (loan_parse_beijing_date(recorded_day.n > 0
+                                    ? recorded_day
+                                    : loan_field_value(f, loan_first_contract(f), "occurred_at"),
+                                &day) == GZ_OK)
+        json_object_set_new(g, "signed_on", json_of_date(day));
+    if (text_to_u64(loan_field_value(f, r, "guarantee.months"), INT32_MAX, &months) == GZ_OK)
+        json_object_set_new(g, "months", months == 0 ? json_null() : json_integer((int)months));
+    return g;
+}
+
+static json_t *defendant_from_party_record(const struct loan_facts     *f,
+                                           const struct voucher_record *r)
+{
+    const struct party_role_and_type k = party_role_and_type_of(f, r);
+    if (k.role == NULL) return NULL;
+    json_t *d = build_defendant_from_record(f, r, k.role, k.kind);
+    json_t *guarantee = strcmp(k.role, "guarantor") == 0 ? guarantee_terms_from_record(f, r) : NULL;
+    if (guarantee != NULL) json_object_set_new(d, "guarantee", guarantee);
+    return d;
+}
+
+static size_t defendant_role_rank(const json_t *defendant)
+{
+    static const char *const roles[] = {"borrower", "guarantor", "owner"};
+    const char              *role = json_string_value(json_object_get(defendant, "role"));
+    size_t                   i = 0;
+    while (i < COUNT_OF(roles) && strcmp(roles[i], role) != 0) i++;
+    return i;
+}
+
+/* Returns the defendant's identity number or credit code, as `id_field` selects. A shop without a
+ * trade name is sued as its operator, and so has the operator's identity number. */
+static const char *defendant_id_number(const json_t *defendant, const char *id_field)
+{
+    const json_t *proprietor = json_object_get(defendant, "operator");
+    const bool    uses_operator_id =
+        json_object_get(defendant, "name") == NULL && strcmp(id_field, "id_number") == 0;
+    return json_string_value(
+        json_object_get(uses_operator_id && proprietor != NULL ? proprietor : defendant, id_field));
+}
+
+/* Adds a defendant to the list. A party with several records appears once, with the data last
+ * recorded. A borrower who also gave security keeps the role of borrower. */
+static void add_or_update_defendant(json_t *defendants, json_t *defendant)
+{
+    static const char *const numbers[] = {"credit_code", "id_number"};
+    for (size_t i = 0; i < json_array_size(defendants); i++)
+        for (size_t k = 0; k < COUNT_OF(numbers); k++) {
+            const char *number = defendant_id_number(defendant, numbers[k]);
+            const char *other = defendant_id_number(json_array_get(defendants, i), numbers[k]);
+            if (number == NULL || other == NULL || strcmp(number, other) != 0) continue;
+            if (defendant_role_rank(json_array_get(defendants, i)) < defendant_role_rank(defendant))
+                json_decref(defendant);
+            else json_array_set_new(defendants, i, defendant);
+            return;
+        }
+    json_array_append_new(defendants, defendant);
+}
+
+json_t *suit_defendants_from_records(const struct loan_facts *f)
+{
+    json_t                       *list = json_array();
+    const struct voucher_record **rows = calloc(f->rows.records_n + 1, sizeof(void *));
+    /* Superseded records are skipped, because they may name the wrong person. */
+    const size_t n = rows == NULL ? 0 : voucher_list(&f->rows, "loan.party", 0, "", rows);
+    for (size_t i = 0; list != NULL && i < n; i++) {
+        json_t *d = defendant_from_party_record(f, rows[i]);
+        if (d != NULL) add_or_update_defendant(list, d);
+    }
+    free((void *)rows);
+    return list;
+}
+
+/* Whether another defendant in the list is this defendant's legal successor. If a successor
+ * identifies the predecessor only by a name that two defendants share, it counts for neither. */
+static bool defendant_has_successor(const json_t *defendants, const json_t *defendant)
+{
+    const struct bytes name = bytes_str(defendant_name(defendant));
+    bool               has_namesake = false, is_named = false;
+    if (name.n == 0 || json_object_get(defendant, "stands_for") != NULL) return false;
+    JSON_EACH(other, defendants) {
+        const struct bytes of = json_member_bytes(json_object_get(other, "stands_for"), "name");
+        if (party_label_matches(of, name, bytes_str(defendant_id_number_or_name(defendant))))
+            return true;
+        is_named |= texts_compare_leniently(name, of) == TEXTS_SAME;
+        has_namesake |= other != defendant && of.n == 0 && defendant_matches_name(other, name);
+    }
+    return is_named && !has_namesake;
+}
+
+void suit_drop_defendants_with_successor(json_t *list)
+{
+    for (size_t i = json_array_size(list); i-- > 0;)
+        if (defendant_has_successor(list, json_array_get(list, i))) json_array_remove(list, i);
+}
+
+static enum gz_err set_date_field(json_t *object, const char *member, struct bytes text)
+{
+    struct date day;
+    TRY(loan_parse_beijing_date(text, &day));
+    return json_put(object, member, json_of_date(day));
+}
+
+static json_t *contract_clauses_from_record(const struct loan_facts     *f,
+                                            const struct voucher_record *contract)
+{
+    static const char *const clauses[][2] = {{"acceleration", "clause.acceleration"},
+                                             {"costs", "clause.costs"},
+                                             {"service", "clause.service"}};
+    json_t                  *out = json_object();
+    for (size_t i = 0; i < COUNT_OF(clauses); i++)
+        json_member_set(out, clauses[i][0], loan_field_value(f, contract, clauses[i][1]));
+    return out;
+}
+
+static const char *signing_place_for_channel(struct bytes channel)
+{
+    if (bytes_eq(channel, BYTES_LIT("手机银行"))) return "手机银行（线上签订）";
+    if (bytes_eq(channel, BYTES_LIT("网上银行"))) return "网上银行（线上签订）";
+    return NULL; /* for a contract signed in person, staff enter the place */
+}
+
+enum gz_err suit_contract_from_record(const struct loan_facts *f, json_t **out)
+{
+    const struct voucher_record               *r = loan_first_contract(f);
+    const struct repayment_method_form_wording method =
+        repayment_method_from_bank_text(loan_field_value(f, r, "repayment_method"));
+    const char *place = signing_place_for_channel(loan_field_value(f, r, "channel"));
+    json_t     *c = json_object();
+    *out = c;
+    if (c == NULL) return GZ_MEMORY;
+    json_member_set(c, "no", loan_field_value(f, r, "contract_no"));
+    if (place != NULL) json_object_set_new(c, "place", json_string(place));
+    json_member_set(c, "amount", loan_field_value(f, r, "amount"));
+    json_member_set(c, "method", method.court_form_label);
+    json_member_set(c, "bp", loan_field_value(f, r, "rate_bp"));
+    json_object_set_new(c, "clauses", contract_clauses_from_record(f, r));
+    TRY(set_date_field(c, "signed_on", loan_field_value(f, r, "occurred_at")));
+    TRY(set_date_field(c, "from", loan_field_value(f, r, "term.start")));
+    return set_date_field(c, "to", loan_field_value(f, r, "term.end"));
+}

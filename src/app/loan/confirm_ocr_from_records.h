@@ -1,0 +1,29 @@
+/* Resolves doubtful OCR results with the loan's party records. The RPA robots and the bank's own
+ * OCR both use this module, so that they agree. The module does no I/O. */
+#pragma once
+#include "app/loan/collected_page_data.h"
+#include "app/loan/loan_facts_from_records.h"
+
+/* The most characters of an identity number that OCR may misread, for example under a pen stroke or
+ * a fold. */
+enum { SCAN_MISREAD_MAX = 3 };
+
+/* Updates `ocr_result`, an OCR result (recognition.h). A name with a possibly misread rare
+ * character is replaced by the party's name. An unclear number is accepted if its check digit is
+ * right and a party has it. These fields lose their warning marks, and all other marks stay. */
+void scan_confirm_unclear_ocr_fields(const struct loan_facts *f, json_t *ocr_result);
+
+/* Returns the recorded name of the party that matches `name`, ignoring characters that the OCR
+ * models do not know. The result is empty if no party matches. */
+struct bytes scan_find_recorded_party_name(const struct loan_facts *f, struct bytes name);
+/* Returns the name that this party's identity card or licence should show. A firm's record holds
+ * both the firm's name and its representative's. */
+struct bytes scan_expected_id_holder_name(const struct loan_facts             *f,
+                                          const struct voucher_record         *party,
+                                          const struct identity_document_type *c);
+/* Corrects an identity number or credit code that OCR has misread. Returns the recorded number of
+ * the party called `name` if it differs from `number` in at most SCAN_MISREAD_MAX characters. The
+ * result is empty unless exactly one number fits. */
+struct bytes scan_correct_misread_id_number(const struct loan_facts             *f,
+                                            const struct identity_document_type *c,
+                                            struct bytes name, struct bytes number);

@@ -1,0 +1,15 @@
+/* Detects two borrowers under one contract number, which happens when the number is mistyped or two
+ * systems issue the same number. The loan's own borrower is that of the first contract, by date and
+ * then by intake order. */
+#pragma once
+#include "app/loan/loan_facts_from_records.h"
+
+/* Returns whether r is another borrower's contract, or a party record in which a source other than
+ * the contract's names a different borrower. */
+bool record_names_conflicting_borrower(const struct loan_facts *f, const struct voucher_record *r);
+/* Returns whether any of the loan's records belongs to a second borrower under the same contract
+ * number. The drawdowns and repayments then cannot be attributed to either borrower. */
+bool loan_has_conflicting_borrowers(const struct loan_facts *f);
+/* Returns the field "lender" or "sub_branch" from the newest contract record of the loan's own
+ * borrower that has it, since another source may omit it. The result is empty if none has it. */
+struct bytes loan_lender_or_sub_branch_name(const struct loan_facts *f, const char *field);

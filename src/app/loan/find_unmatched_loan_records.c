@@ -1,0 +1,220 @@
+#include "app/loan/find_unmatched_loan_records.h"
+
+#include <string.h>
+
+#include "app/record/annotation_target.h"
+#include "app/record/correction_target.h"
+#include "app/record/read_record_field.h"
+#include "base/beijing.h"
+#include "base/folded_number.h"
+#include "base/wiped_buf.h"
+#include "litigation/loan_chain.h"
+#include "store/evidence/delivery.h"
+#include "store/evidence/contract_number_index.h"
+#include "store/evidence/matter.h"
+
+enum { MINUTE_MS = 60 * 1000, DAY_MS = 24 * 60 * MINUTE_MS };
+
+const struct unmatched_record_message *unmatched_record_message_of(enum unmatched_reason reason)
+{
+    static const struct unmatched_record_message contract = {
+        "no_contract", "该合同编号无合同记录，本条记录不计入任何贷款",
+        "编号无误的，请补交合同；编号有误的，请在正确的编号下重新登记，并为本条添加附注"};
+    static const struct unmatched_record_message note = {
+        "no_drawdown", "该借据编号未匹配到放款，本条记录不计入欠款",
+        "编号有误的，请更正借据编号；编号无误的，请补交放款；确属其他贷款的，请添加附注"};
+    return reason == UNMATCHED_LOAN_NOTE ? &note : &contract;
+}
+
+enum gz_err unmatched_records_report_cutoff_ms(struct db *db, int batch_deadline_minute,
+                                               struct time now, int64_t *out)
+{
+    bool    is_late = false;
+    int64_t at_ms = time_to_ms(beijing_midnight(date_in_beijing(now)));
+    at_ms += (int64_t)batch_deadline_minute * MINUTE_MS;
+    if (at_ms > time_to_ms(now)) at_ms -= DAY_MS;
+    TRY(batch_file_any_unfinished_before(db, at_ms, &is_late));
+    *out = is_late ? at_ms - DAY_MS : at_ms;
+    return GZ_OK;
+}
+
+/* --- matching all records of a loan to its drawdowns ------------------------------------------ */
+
+struct comparable_loan_note_number {
+    struct buf normalised, loose_form;
+};
+
+static void comparable_loan_note_number_fini(struct comparable_loan_note_number *n)
+{
+    wiped_buf_fini(&n->normalised);
+    wiped_buf_fini(&n->loose_form);
+}
+
+static enum gz_err comparable_loan_note_number_set(struct comparable_loan_note_number *n,
+                                                   struct bytes                        number)
+{
+    n->normalised.n = n->loose_form.n = 0;
+    TRY(folded_number_add(number, &n->normalised));
+    return append_number_for_fuzzy_match(number, &n->loose_form);
+}
+
+static size_t common_prefix_length(const struct buf *a, const struct buf *b)
+{
+    size_t n = 0;
+    while (n < a->n && n < b->n && a->p[n] == b->p[n]) n++;
+    return n;
+}
+
+enum gz_err find_drawdown_by_loan_note_no(const struct loan_facts *f, struct bytes note_no,
+                                          const struct voucher_record **out)
+{
+    DEFER(comparable_loan_note_number_fini)
+    struct comparable_loan_note_number own = {0},
+                                       drawn = {0};
+    const struct voucher_record *alike = NULL, *likely = NULL;
+    size_t                       longest = 0;
+    bool                         are_several = false;
+    TRY(comparable_loan_note_number_set(&own, note_no));
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        const struct voucher_record *r = *out = &f->rows.records[i];
+        if (!record_is_current_and_of_kind(f, r, "loan.drawdown")) continue;
+        TRY(comparable_loan_note_number_set(&drawn, loan_field_value(f, r, "note_no")));
+        if (bytes_eq(buf_bytes(&own.normalised), buf_bytes(&drawn.normalised))) return GZ_OK;
+        if (bytes_eq(buf_bytes(&own.loose_form), buf_bytes(&drawn.loose_form))) {
+            are_several |= alike != NULL && alike->note != r->note;
+            alike = r;
+        }
+        const size_t shared = common_prefix_length(&own.normalised, &drawn.normalised);
+        if (shared > longest) longest = shared, likely = r;
+    }
+    const bool belongs = alike != NULL && !are_several;
+    *out = belongs ? alike : likely;
+    return belongs ? GZ_OK : GZ_MISSING;
+}
+
+static bool is_loan_record_kind(struct bytes kind)
+{
+    return bytes_starts(kind, BYTES_LIT("loan.")) && !bytes_eq(kind, BYTES_LIT(LOAN_TALLY_KIND));
+}
+
+static enum gz_err store_unmatched_records_of_loan(struct db *db, const struct loan_facts *f)
+{
+    /* The commit is not synced at once. If a crash loses it, this batch is simply repeated. */
+    TRY(db_begin_early(db));
+    DEFER(db_rollback) struct db *open = db;
+    TRY(stray_remove_loan(db, f->matter_id));
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        const struct voucher_record *r = &f->rows.records[i], *drawdown;
+        const struct bytes           note_no = loan_field_value(f, r, "note_no");
+        if (!is_loan_record_kind(r->kind) || note_no.n == 0) continue;
+        const enum gz_err e = find_drawdown_by_loan_note_no(f, note_no, &drawdown);
+        TRY(e == GZ_MISSING ? unmatched_record_add(db, r->id, f->matter_id, UNMATCHED_LOAN_NOTE)
+                            : e);
+    }
+    return db_commit(db);
+}
+
+static enum gz_err update_loan_unmatched_records(const struct bank *bank, struct db *db,
+                                                 int64_t loan_id)
+{
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    struct matter                            head;
+    TRY(matter_get_id(db, loan_id, &head));
+    TRY(loan_facts_read_up_to_record(bank, db, bytes_str(head.handle), UINT64_MAX, &f));
+    return store_unmatched_records_of_loan(db, &f);
+}
+
+/* --- checking whether one new record has its contract and drawdown ---------------------------- */
+
+/* Looks for a drawdown with exactly the record's loan note number. Nearly every record has one, and
+ * this check avoids reading the whole loan. GZ_MISSING: there is none. */
+static enum gz_err find_drawdown_with_same_note_no(const struct bank *bank, struct db *db,
+                                                   const struct record_awaiting_loan_match *r)
+{
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
+    DEFER(wiped_buf_fini) struct buf       own = {0}, drawn = {0};
+    TRY(record_read_field_value(bank, db, r->id, "note_no", &own));
+    for (int64_t id = INT64_MAX; !bytes_eq(buf_bytes(&own), buf_bytes(&drawn));) {
+        drawn.n = 0;
+        TRY(loan_next_uncorrected_drawdown(db, r->loan_id, &id));
+        TRY(record_read_field_value(bank, db, id, "note_no", &drawn));
+    }
+    return GZ_OK;
+}
+
+/* Sets *out to whether the new record `r` can change which records of its loan match no drawdown.
+ * Call it only for a loan that has a contract. */
+static enum gz_err can_new_record_change_matches(const struct bank *bank, struct db *db,
+                                                 const struct record_awaiting_loan_match *r,
+                                                 bool                                    *out)
+{
+    *out = strcmp(r->kind, CORRECTION_KIND) == 0;
+    if (strcmp(r->kind, "loan.contract") == 0 || strcmp(r->kind, "loan.drawdown") == 0)
+        return loan_has_unmatched_records(db, r->loan_id, out);
+    if (*out || !is_loan_record_kind(bytes_str(r->kind))) return GZ_OK;
+    const enum gz_err e = find_drawdown_with_same_note_no(bank, db, r);
+    *out = e == GZ_MISSING;
+    return *out ? GZ_OK : e;
+}
+
+struct record_match_check_batch {
+    size_t                            n;
+    struct record_awaiting_loan_match records[UNMATCHED_BATCH];
+    bool                              lacks_contract[UNMATCHED_BATCH];
+    /* The loan whose records were most recently checked all together. Its other records in this
+     * batch need no further check. */
+    int64_t                           last_checked_loan_id;
+};
+
+static enum gz_err check_record_has_contract_and_note(const struct bank *bank, struct db *db,
+                                                      struct record_match_check_batch *batch,
+                                                      size_t                           index)
+{
+    const struct record_awaiting_loan_match *r = &batch->records[index];
+    int64_t                                  contract;
+    bool                                     is_changed = false;
+    const enum gz_err                        e = search_contract(db, r->loan_id, &contract);
+    batch->lacks_contract[index] = e == GZ_MISSING && is_loan_record_kind(bytes_str(r->kind));
+    if (e != GZ_OK || r->loan_id == batch->last_checked_loan_id) return e;
+    TRY(can_new_record_change_matches(bank, db, r, &is_changed));
+    if (!is_changed) return GZ_OK;
+    batch->last_checked_loan_id = r->loan_id;
+    return update_loan_unmatched_records(bank, db, r->loan_id);
+}
+
+static enum gz_err store_record_match_check_batch(struct db                             *db,
+                                                  const struct record_match_check_batch *batch)
+{
+    TRY(db_begin_early(db));
+    DEFER(db_rollback) struct db *open = db;
+    for (size_t i = 0; i < batch->n; i++) {
+        const struct record_awaiting_loan_match *r = &batch->records[i];
+        if (batch->lacks_contract[i])
+            TRY(unmatched_record_add(db, bytes_str(r->uuid), r->loan_id, UNMATCHED_CONTRACT));
+        if (strcmp(r->kind, ANNOTATION_KIND) == 0)
+            TRY(unmatched_record_remove_by_annotation(db, r->id));
+    }
+    TRY(records_mark_loan_match_checked(db, batch->records[batch->n - 1].id));
+    return db_commit(db);
+}
+
+/* Does nothing until the record groups (matters) from older releases have been merged by contract
+ * number, because a record's contract may be in another group. Unreadable loans are skipped; their
+ * error is reported when their amounts are requested. */
+enum gz_err unmatched_records_check_next_batch(const struct bank *bank, struct db *db,
+                                               int64_t until_ms, bool *did_work)
+{
+    struct record_match_check_batch batch = {0};
+    int64_t                         matter_id, record_id;
+    enum gz_err e = contract_number_backfill_next_loan(db, &matter_id, &record_id);
+    *did_work = false;
+    if (e != GZ_MISSING) return e;
+    TRY(records_awaiting_loan_match_read(db, batch.records, &batch.n));
+    if (batch.n == 0 || batch.records[0].received_ms >= until_ms) return GZ_OK;
+    for (size_t i = 0; i < batch.n; i++) {
+        e = check_record_has_contract_and_note(bank, db, &batch, i);
+        if (e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
+    }
+    *did_work = true;
+    return store_record_match_check_batch(db, &batch);
+}

@@ -1,0 +1,112 @@
+#include "app/loan/loan_calculation_input.h"
+
+#include <stdlib.h>
+
+/* The fields whose corrections apply to both the contract and the borrower's party record. */
+static const struct {
+    const char *kind, *fields[4];
+} shared[] = {{"loan.contract", {"borrower.name", "borrower.id_number", "borrower.credit_code"}},
+              {"loan.party", {"name", "id_number", "credit_code", "phone"}}};
+enum { SHARED_MAX = COUNT_OF(shared[0].fields) };
+
+struct calculation_record_builder {
+    const struct loan_facts          *f;
+    size_t                            corrections_n;
+    /* The loan's corrections, sorted by the record corrected and then by order of arrival. */
+    const struct voucher_record     **corrections;
+    struct loan_field_name_and_value *next_field;
+};
+
+static int compare_by_corrected_record(const void *a, const void *b)
+{
+    const struct voucher_record *x = *(const struct voucher_record *const *)a;
+    const struct voucher_record *y = *(const struct voucher_record *const *)b;
+    const int                    order = bytes_cmp(x->corrects, y->corrects);
+    return order != 0 ? order : (x > y) - (x < y);
+}
+
+/* Appends the corrected values of the record `r` to its fields, where they override earlier fields
+ * of the same name. Returns false if another record supersedes `r`. */
+static bool add_corrected_fields(struct calculation_record_builder *x,
+                                 const struct voucher_record       *r)
+{
+    size_t at = 0;
+    for (size_t end = x->corrections_n; at < end;) {
+        const size_t middle = at + (end - at) / 2;
+        if (bytes_cmp(x->corrections[middle]->corrects, r->id) < 0) at = middle + 1;
+        else end = middle;
+    }
+    for (; at < x->corrections_n && bytes_eq(x->corrections[at]->corrects, r->id); at++) {
+        const struct voucher_record *c = x->corrections[at];
+        if (bytes_eq(c->kind, r->kind)) return false;
+        *x->next_field++ = (struct loan_field_name_and_value){
+            c->corrected_name, voucher_recorded(c, BYTES_LIT("value"))};
+    }
+    return true;
+}
+
+static void add_corrected_borrower_fields(struct calculation_record_builder *x,
+                                          const struct voucher_record       *r)
+{
+    for (size_t i = 0; x->corrections_n > 0 && i < COUNT_OF(shared); i++) {
+        const char *const *fields = shared[i].fields;
+        if (!bytes_eq(r->kind, bytes_str(shared[i].kind))) continue;
+        for (size_t k = 0; k < SHARED_MAX && fields[k] != NULL; k++)
+            *x->next_field++ = (struct loan_field_name_and_value){
+                bytes_str(fields[k]), loan_field_value(x->f, r, fields[k])};
+    }
+}
+
+static struct loan_record make_calculation_record(struct calculation_record_builder *x,
+                                                  const struct voucher_record       *r)
+{
+    struct loan_record out = {.event_id = r->event.n > 0 ? r->event : r->id,
+                              .source = r->source,
+                              .fields = x->next_field};
+    if (loan_record_kind_from_name(r->kind) >= LOAN_KIND_CORRECTION) return out;
+    for (size_t i = 0; i < r->fields_n; i++)
+        *x->next_field++ = (struct loan_field_name_and_value){r->fields[i].name, r->fields[i].text};
+    if (r->corrected_by.n > 0 && !add_corrected_fields(x, r)) return out;
+    add_corrected_borrower_fields(x, r);
+    out.kind = r->kind;
+    out.fields_n = (size_t)(x->next_field - out.fields);
+    return out;
+}
+
+static void add_interest_rules_to_input(struct calculation_record_builder *x,
+                                        const json_t *interest_rules, struct loan_calc_input *out)
+{
+    const char *name;
+    json_t     *value;
+    out->settings = x->next_field;
+    json_object_foreach((json_t *)(uintptr_t)interest_rules, name, value)
+        if (json_is_string(value))
+            *x->next_field++ = (struct loan_field_name_and_value){
+                bytes_str(name), bytes_str(json_string_value(value))};
+    out->settings_n = (size_t)(x->next_field - out->settings);
+}
+
+enum gz_err loan_calc_input_from_records(const struct loan_facts *f, const json_t *interest_rules,
+                                         struct buf *memory, struct loan_calc_input *out)
+{
+    const struct voucher_record *rows = f->rows.records;
+    const size_t                 n = f->rows.records_n;
+    size_t                       fields_n = json_object_size(interest_rules);
+    for (size_t i = 0; i < n; i++) fields_n += rows[i].fields_n + SHARED_MAX + 1;
+    TRY(buf_reserve(memory, n * (sizeof(struct loan_record) + sizeof(void *)) +
+                                fields_n * sizeof(struct loan_field_name_and_value)));
+    struct arena                      arena = {memory->p, 0, memory->cap};
+    struct loan_record               *records = arena_array(&arena, n, sizeof *records);
+    struct calculation_record_builder x = {.f = f,
+                                           .corrections = arena_array(&arena, n, sizeof(void *))};
+    x.next_field = arena_array(&arena, fields_n, sizeof *x.next_field);
+    if (records == NULL || x.corrections == NULL || x.next_field == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < n; i++)
+        if (rows[i].corrects.n > 0) x.corrections[x.corrections_n++] = &rows[i];
+    qsort(x.corrections, x.corrections_n, sizeof(void *), compare_by_corrected_record);
+    for (size_t i = 0; i < n; i++) records[i] = make_calculation_record(&x, &rows[i]);
+    out->records = records;
+    out->records_n = n;
+    add_interest_rules_to_input(&x, interest_rules, out);
+    return GZ_OK;
+}

@@ -1,0 +1,349 @@
+#include "app/loan/loan_facts_from_records.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/loan/issue_voucher.h"
+#include "app/loan/conflicting_borrowers.h"
+#include "app/record/correction_target.h"
+#include "core/base64.h"
+#include "litigation/loan/loan_record_fields.h"
+
+/* One decrypted record in a linked list. A single allocation holds this struct, the record's fields
+ * and then their texts. */
+struct loan_record_node {
+    struct loan_record_node *next;
+    size_t                   size;
+    struct voucher_record    record;
+    struct voucher_field     fields[];
+};
+
+struct loan_record_list_builder {
+    struct loan_record_node **tail;
+    size_t                    n;
+};
+
+void loan_facts_fini(struct loan_facts *f)
+{
+    for (struct loan_record_node *r = f->list, *next; r != NULL; r = next) {
+        next = r->next;
+        explicit_bzero(r, r->size);
+        free(r);
+    }
+    free((void *)(uintptr_t)f->rows.records);
+    *f = (struct loan_facts){0};
+}
+
+static struct bytes copy_text_and_advance(struct bytes text, uint8_t **at)
+{
+    const struct bytes kept = {*at, text.n};
+    if (text.n > 0) memcpy(*at, text.p, text.n);
+    *at += text.n;
+    return kept;
+}
+
+static size_t loan_record_node_size(const struct issued_row *row, struct bytes fingerprint)
+{
+    size_t size = sizeof(struct loan_record_node) + row->values_n * sizeof(struct voucher_field);
+    size += 3 * ENTRY_ID_SIZE + strlen(row->found->record->kind) + row->kind_label.n +
+            fingerprint.n + strlen(row->found->origin.source) + strlen(row->found->origin.number) +
+            row->corrected_name.n + row->corrected_label.n;
+    for (size_t i = 0; i < row->values_n; i++)
+        size += row->values[i].name.n + row->values[i].label.n + row->values[i].text.n;
+    return size;
+}
+
+static enum gz_err append_loan_record_node(void *ctx, const struct issued_row *row)
+{
+    struct loan_record_list_builder *x = ctx;
+    const struct record             *r = row->found->record;
+    char                             fingerprint[2 * HASH_SIZE] = {0};
+    base64_encode(BASE64_URL_BARE, BYTES_OF(r->fingerprint.b), fingerprint);
+    const size_t             size = loan_record_node_size(row, bytes_str(fingerprint));
+    struct loan_record_node *kept = calloc(1, size);
+    if (kept == NULL) return GZ_MEMORY;
+    uint8_t *at = (uint8_t *)&kept->fields[row->values_n];
+    kept->size = size;
+    kept->record = (struct voucher_record){
+        .id = copy_text_and_advance(bytes_str(r->uuid), &at),
+        .kind = copy_text_and_advance(bytes_str(r->kind), &at),
+        .kind_label = copy_text_and_advance(row->kind_label, &at),
+        .fingerprint = copy_text_and_advance(bytes_str(fingerprint), &at),
+        .corrects = copy_text_and_advance(row->corrects, &at),
+        .corrected_by = copy_text_and_advance(bytes_str(row->found->corrected_by), &at),
+        .corrected_name = copy_text_and_advance(row->corrected_name, &at),
+        .corrected_label = copy_text_and_advance(row->corrected_label, &at),
+        .source = copy_text_and_advance(bytes_str(row->found->origin.source), &at),
+        .event = copy_text_and_advance(bytes_str(row->found->origin.number), &at),
+        .is_unpublished = row->is_unpublished,
+        .seq = row->seq,
+        .matter_id = r->matter_id,
+        .entry_seq = r->seq,
+        .index = r->index,
+        .note = row->note,
+        .fields_n = row->values_n,
+        .fields = kept->fields};
+    for (size_t i = 0; i < row->values_n; i++)
+        kept->fields[i] =
+            (struct voucher_field){.name = copy_text_and_advance(row->values[i].name, &at),
+                                   .label = copy_text_and_advance(row->values[i].label, &at),
+                                   .text = copy_text_and_advance(row->values[i].text, &at)};
+    *x->tail = kept;
+    x->tail = &kept->next;
+    x->n++;
+    return GZ_OK;
+}
+
+/* Copies the linked list of the loan's records into an array, which voucher_rows.h needs. */
+static enum gz_err build_record_array(struct loan_facts *f, size_t n)
+{
+    struct voucher_record *records = calloc(n + 1, sizeof *records);
+    if (records == NULL) return GZ_MEMORY;
+    f->rows.records = records;
+    for (const struct loan_record_node *r = f->list; r != NULL; r = r->next)
+        records[f->rows.records_n++] = r->record;
+    voucher_join_notes(records, n);
+    return GZ_OK;
+}
+
+static enum gz_err read_loan_records(const struct bank *bank, struct db *db,
+                                     const struct voucher_query *q, struct loan_facts *out,
+                                     const char **why)
+{
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    struct loan_record_list_builder          x = {.tail = &f.list};
+    struct voucher_summary                   summary;
+    const enum gz_err e = issue_voucher(bank, db, q, append_loan_record_node, &x, &summary, why);
+    if (e == GZ_MISSING) *why = LOAN_IS_MISSING;
+    TRY(e);
+    TRY(build_record_array(&f, x.n));
+    memcpy(f.matter, summary.matter, sizeof f.matter);
+    f.matter_id = summary.loan_id;
+    const struct voucher_record *contract = loan_newest_record_of_kind(&f, "loan.contract", 0);
+    if (contract != NULL) f.source = contract->source;
+    f.rows.organisation = bank->organisation;
+    f.rows.origin = bank->origin;
+    f.rows.log_size = summary.log_size;
+    f.rows.unpublished = summary.unpublished;
+    *out = f;
+    f = (struct loan_facts){0};
+    return GZ_OK;
+}
+
+enum gz_err loan_facts_read(const struct bank *bank, struct db *db, bool by_contract,
+                            struct bytes contract_no_or_handle, struct loan_facts *out,
+                            const char **why)
+{
+    const struct voucher_query q = {
+        .by_contract = by_contract, .value = contract_no_or_handle, .every_kind = true};
+    return read_loan_records(bank, db, &q, out, why);
+}
+
+enum gz_err loan_facts_read_with_unpublished(const struct bank *bank, struct db *db,
+                                             bool by_contract, struct bytes contract_no_or_handle,
+                                             struct loan_facts *out, const char **why)
+{
+    const struct voucher_query q = {.by_contract = by_contract,
+                                    .value = contract_no_or_handle,
+                                    .every_kind = true,
+                                    .with_unpublished = true};
+    return read_loan_records(bank, db, &q, out, why);
+}
+
+enum gz_err loan_facts_read_without_size_limit(const struct bank *bank, struct db *db,
+                                               struct bytes loan_handle, struct loan_facts *out)
+{
+    const struct voucher_query q = {
+        .value = loan_handle, .every_kind = true, .until_seq = UINT64_MAX, .is_unlimited = true};
+    const char *why;
+    return read_loan_records(bank, db, &q, out, &why);
+}
+
+enum gz_err loan_facts_read_up_to_record(const struct bank *bank, struct db *db,
+                                         struct bytes loan_handle, uint64_t last_record_seq,
+                                         struct loan_facts *out)
+{
+    const struct voucher_query q = {
+        .value = loan_handle, .every_kind = true, .until_seq = last_record_seq};
+    const char *why;
+    assert(last_record_seq > 0);
+    return read_loan_records(bank, db, &q, out, &why);
+}
+
+enum gz_err loan_facts_read_contract(const struct bank *bank, struct db *db, bool by_contract,
+                                     struct bytes contract_no_or_handle, struct loan_facts *out)
+{
+    const struct voucher_query q = {.by_contract = by_contract,
+                                    .value = contract_no_or_handle,
+                                    .until_seq = UINT64_MAX,
+                                    .is_contract_alone = true};
+    const char                *why;
+    return read_loan_records(bank, db, &q, out, &why);
+}
+
+enum gz_err loan_facts_read_searchable_records(const struct bank *bank, struct db *db,
+                                               struct bytes handle, struct loan_facts *out)
+{
+    static const char *const   kinds[] = {"loan.contract", "loan.party", "loan.drawdown",
+                                          CORRECTION_KIND, NULL};
+    const struct voucher_query q = {
+        .value = handle, .every_kind = true, .until_seq = UINT64_MAX, .kinds = kinds};
+    const char *why;
+    return read_loan_records(bank, db, &q, out, &why);
+}
+
+enum gz_err loan_facts_read_party_records(const struct bank *bank, struct db *db,
+                                          struct bytes loan_handle, struct loan_facts *out)
+{
+    static const char *const   kinds[] = {"loan.party", "loan.contract", CORRECTION_KIND, NULL};
+    const struct voucher_query q = {.value = loan_handle, .every_kind = true, .kinds = kinds};
+    const char                *why;
+    return read_loan_records(bank, db, &q, out, &why);
+}
+
+const struct voucher_record *loan_newest_record_of_kind(const struct loan_facts *f,
+                                                        const char *kind, uint64_t note)
+{
+    if (strcmp(kind, "loan.contract") != 0) return voucher_find(&f->rows, kind, note);
+    for (size_t i = f->rows.records_n; i-- > 0;) {
+        const struct voucher_record *r = &f->rows.records[i];
+        if (record_is_current_and_of_kind(f, r, kind) && !record_names_conflicting_borrower(f, r))
+            return r;
+    }
+    return NULL;
+}
+
+const struct voucher_record *loan_first_contract(const struct loan_facts *f)
+{
+    const struct voucher_record *first = NULL;
+    int64_t                      first_day = 0;
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        const struct voucher_record *r = &f->rows.records[i];
+        int64_t                      day = 0;
+        if (!record_is_current_and_of_kind(f, r, "loan.contract")) continue;
+        if (!loan_field_decode(LOAN_OCCURRED_AT, loan_field_value(f, r, "occurred_at"), &day))
+            day = INT64_MAX;
+        if (first != NULL && day >= first_day) continue;
+        first = r;
+        first_day = day;
+    }
+    return first;
+}
+
+/* --- reading field values with corrections applied -------------------------------------------- */
+
+/* The two records that hold the same facts about the borrower: the contract record, and the
+ * borrower's party record. */
+enum { OF_CONTRACT, OF_PARTY };
+static const char *const twin_fields[][2] = {{"borrower.name", "name"},
+                                             {"borrower.id_number", "id_number"},
+                                             {"borrower.credit_code", "credit_code"},
+                                             {"borrower.phone", "phone"}};
+static const char *const twin_kinds[] = {"loan.contract", "loan.party"};
+
+static bool records_had_same_original_value(
+    const struct voucher_record *const contract_and_party[2], const char *const *field_names)
+{
+    return bytes_eq(
+        voucher_recorded(contract_and_party[OF_CONTRACT], bytes_str(field_names[OF_CONTRACT])),
+        voucher_recorded(contract_and_party[OF_PARTY], bytes_str(field_names[OF_PARTY])));
+}
+
+/* Checks that the party is the contract's borrower, by role and by the originally recorded name and
+ * number. The role matters because a guarantor's record may have the borrower's name and number by
+ * mistake, and its correction must not change the contract. */
+static bool is_party_the_contract_borrower(const struct loan_facts           *f,
+                                           const struct voucher_record *const contract_and_party[2])
+{
+    return bytes_eq(voucher_value(&f->rows, contract_and_party[OF_CONTRACT], "borrower.kind").text,
+                    voucher_value(&f->rows, contract_and_party[OF_PARTY], "role").text) &&
+           records_had_same_original_value(contract_and_party, twin_fields[0]) &&
+           records_had_same_original_value(contract_and_party, twin_fields[1]);
+}
+
+/* Given a contract record or its borrower's party record in pair[side], finds the other of the two.
+ * Only a corrected record that originally had the same value in the shared field qualifies. Returns
+ * false if there is none. */
+static bool find_other_record_of_borrower(const struct loan_facts *f,
+                                          const char *const *field_names, size_t known_index,
+                                          const struct voucher_record *contract_and_party[2])
+{
+    for (size_t i = f->rows.records_n; i-- > 0;) {
+        const struct voucher_record *r = contract_and_party[1 - known_index] = &f->rows.records[i];
+        if (r->corrected_by.n > 0 &&
+            record_is_current_and_of_kind(f, r, twin_kinds[1 - known_index]) &&
+            is_party_the_contract_borrower(f, contract_and_party) &&
+            (records_had_same_original_value(contract_and_party, field_names) ||
+             voucher_recorded(contract_and_party[known_index], bytes_str(field_names[known_index]))
+                     .n == 0))
+            return true;
+    }
+    return false;
+}
+
+/* The borrower's name, numbers and telephone appear in both the contract record and the party
+ * record. Given one of these as `r`, returns the other if its corrections also apply to *field,
+ * else NULL. *field then becomes the field's name in the returned record. */
+static const struct voucher_record *other_record_with_borrower_field(const struct loan_facts     *f,
+                                                                     const struct voucher_record *r,
+                                                                     const char **field)
+{
+    const size_t side = bytes_eq(r->kind, BYTES_LIT("loan.party")) ? OF_PARTY : OF_CONTRACT;
+    const struct voucher_record *pair[2] = {r, r};
+    if (!bytes_eq(r->kind, bytes_str(twin_kinds[side]))) return NULL;
+    for (size_t i = 0; i < COUNT_OF(twin_fields); i++) {
+        if (strcmp(*field, twin_fields[i][side]) != 0 ||
+            !find_other_record_of_borrower(f, twin_fields[i], side, pair))
+            continue;
+        *field = twin_fields[i][1 - side];
+        return pair[1 - side];
+    }
+    return NULL;
+}
+
+struct voucher_text loan_field_with_correction(const struct loan_facts     *f,
+                                               const struct voucher_record *r, const char *field)
+{
+    const struct voucher_text    own = voucher_value(&f->rows, r, field);
+    const struct voucher_record *twin =
+        r == NULL ? NULL : other_record_with_borrower_field(f, r, &field);
+    const struct voucher_text other = voucher_value(&f->rows, twin, field);
+    return other.by != NULL && (own.by == NULL || own.by->seq < other.by->seq) ? other : own;
+}
+
+struct bytes loan_field_value(const struct loan_facts *f, const struct voucher_record *r,
+                              const char *field)
+{
+    return loan_field_with_correction(f, r, field).text;
+}
+
+static bool any_field_correction_matches(const struct loan_facts *f, const struct voucher_record *r,
+                                         const char *field, loan_value_test test, const void *ctx)
+{
+    for (size_t i = 0; r != NULL && i < f->rows.records_n; i++) {
+        const struct voucher_record *c = &f->rows.records[i];
+        if (bytes_eq(c->corrects, r->id) &&
+            voucher_is_same_field(c->corrected_name, bytes_str(field)) &&
+            test(ctx, voucher_recorded(c, BYTES_LIT("value"))))
+            return true;
+    }
+    return false;
+}
+
+bool loan_corrected_field_ever_matched(const struct loan_facts *f, const struct voucher_record *r,
+                                       const char *field, loan_value_test test, const void *ctx)
+{
+    const struct voucher_text now = loan_field_with_correction(f, r, field);
+    if (now.by == NULL) return false;
+    if ((now.original.n > 0 && test(ctx, now.original)) ||
+        any_field_correction_matches(f, r, field, test, ctx))
+        return true;
+    const struct voucher_record *twin = other_record_with_borrower_field(f, r, &field);
+    return any_field_correction_matches(f, twin, field, test, ctx);
+}
+
+bool record_is_current_and_of_kind(const struct loan_facts *f, const struct voucher_record *r,
+                                   const char *kind)
+{
+    return bytes_eq(r->kind, bytes_str(kind)) && !voucher_is_replaced(&f->rows, r);
+}

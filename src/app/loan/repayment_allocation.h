@@ -1,0 +1,42 @@
+/* Splits a repayment on an overdue loan note into interest and principal, in the order that the
+ * contract prescribes (docs/dev/claims.md). The bank's books may split it differently. */
+#pragma once
+#include "app/loan/loan_claim_calculation.h"
+
+struct new_repayment {
+    struct bytes note;
+    struct date  day;
+    int64_t      amount_fen;
+};
+/* Splits a repayment that is not recorded yet into principal and interest. `interest_rules` has the
+ * lender's interest settings, or is NULL. GZ_CONFLICT: the loan note is not overdue on that day, or
+ * the repayment exceeds the debt; *why says which. */
+enum gz_err repayment_allocate_new(const struct loan_facts *f, const json_t *interest_rules,
+                                   struct new_repayment paid, struct loan_sums *out,
+                                   struct buf *why);
+
+struct misallocated_repayment {
+    /* The repayment's record, borrowed from the loan's records. */
+    const struct voucher_record *record;
+    struct date                  day;
+    struct loan_sums             recorded, by_contract;
+};
+/* Appends a struct misallocated_repayment for each repayment on an overdue loan note, up to today,
+ * that the bank's records split into principal and interest differently than the contract
+ * prescribes. */
+enum gz_err repayment_list_misallocated(const struct loan_facts *f, const json_t *interest_rules,
+                                        struct date today, struct buf *out);
+
+/* How much of a recorded repayment goes to principal and interest, in fen (0.01 yuan). `interest`
+ * includes penalty and compound interest, and `excess` is the amount paid beyond the loan note's
+ * debt. */
+struct repayment_allocation {
+    int64_t principal, interest, excess;
+};
+/* Splits the recorded repayments from the day `since_day` on into principal and interest. `q` and
+ * `a` are the input and result of the loan's calculation. out[i], which starts zeroed, is set for
+ * each entry i that is a valid repayment and not a waiver. A repayment keeps its recorded split if
+ * its loan note was not in default, or has no claim. */
+enum gz_err repayment_allocate_all_recorded(const struct loan_calc_input  *q,
+                                            const struct loan_calc_result *a, int32_t since_day,
+                                            struct repayment_allocation *out);

@@ -1,0 +1,58 @@
+/* Replays the backup journal onto an unpacked backup. This brings the data up to the last write
+ * before the disk was lost. */
+#pragma once
+#include "app/operation/backup_journal_state.h"
+#include "host/key_wrap.h"
+#include "vault/encrypted_envelope.h"
+
+enum backup_journal_gap_policy {
+    JOURNAL_REFUSE_GAP,
+    JOURNAL_UP_TO_GAP, /* replay up to a gap in the journal, which the operator has accepted */
+};
+struct backup_journal_replay_options {
+    const char              *folder;
+    const struct unwrap_key *key;
+    struct backup_start_and_end_files
+        backup_bounds; /* names the journal files begun during the backup */
+    const struct backup_journal_source_paths *paths; /* the unpacked databases and folders */
+    enum backup_journal_gap_policy            gap_policy;
+    bool is_postgres; /* PostgreSQL: the journal holds only files */
+};
+struct backup_journal_replay_result {
+    uint64_t writes, files;
+    int64_t  until_ms; /* the time of the last replayed write; 0: nothing was replayed */
+    /* The size of a final write that a crash cut off before it was acknowledged */
+    uint64_t torn_bytes;
+    /* Writes skipped because they were sent again or the database was rolled back */
+    uint64_t superseded_writes;
+    /* The replay stopped at a gap in the journal, which only JOURNAL_UP_TO_GAP allows. */
+    bool     has_gap;
+    bool     is_unrelated_to_backup; /* the journal does not continue this backup; also set with
+                                        GZ_CORRUPT */
+};
+/* Replays the journal. The databases must be page-by-page copies (sqlite3_backup), unchanged since
+ * and not open. The journal is only read, and is checked completely before anything is changed. A
+ * process that later starts on these databases continues this journal. Each error adds a Chinese
+ * sentence to *why.
+ * GZ_MISSING: no such folder, or the backup was made without a journal.
+ * GZ_DENIED: the journal is not encrypted for this key.
+ * GZ_CORRUPT: the journal has a gap.
+ * GZ_CONFLICT: a database has a -wal file.
+ * GZ_IO: the replay failed, and the unpacked backup is now unusable. */
+enum gz_err backup_journal_replay(const struct backup_journal_replay_options *l,
+                                  struct backup_journal_replay_result *out, struct buf *why);
+
+/* Identifies the backup that a journal continues. Every backup starts a new journal file and
+ * removes the earlier ones, so the oldest file's start time identifies that backup. */
+struct backup_journal_owner_and_start {
+    /* The process that wrote the journal, such as "bank ccb.sd". */
+    char    owner[ENVELOPE_LABEL_MAX + 1];
+    int64_t began_ms;
+};
+/* Reads which process wrote the journal in `folder`, and when its oldest file began. Fails if the
+ * journal is empty, damaged or not encrypted for this key. */
+enum gz_err backup_journal_read_owner_and_start(const char *folder, const struct unwrap_key *key,
+                                                struct backup_journal_owner_and_start *out);
+/* Appends a summary of the replay for the operator, in Chinese. */
+enum gz_err backup_journal_describe_replay(const struct backup_journal_replay_result *result,
+                                           struct buf                                *out);

@@ -1,0 +1,55 @@
+/* Appends to the backup journal, in one write, everything that any process has committed or marked
+ * for copying since the last write. Only the thread in journal.c uses this module. */
+#pragma once
+#include "app/operation/journal.h"
+#include "app/operation/backup_journal_file.h"
+
+/* Options for backup_journal_send_changes. With any of them, the journal is written even if nothing
+ * has changed. */
+enum backup_journal_send_flag {
+    JOURNAL_SEND_FORCE_WRITE = 1,
+    JOURNAL_SEND_NEW_FILE = 2,
+    JOURNAL_SEND_BACKUP_DONE = 4,
+    JOURNAL_SEND_RENEW = 8,
+    JOURNAL_SEND_REQUIRE_NEWEST =
+        16, /* fail if another copy of the database has written later files */
+};
+
+/* The error message for a database that is older than its journal. */
+extern const char journal_ahead_text[];
+
+struct backup_journal_sender {
+    char                               folder[PATH_MAX], owner[ENVELOPE_LABEL_MAX + 1];
+    struct backup_journal_source_paths paths;
+    struct envelope_recipients         readers;
+    struct backup_journal_state_dir    state_dir;
+    bool                               is_in_standby_pair;
+    /* On a failover setup: the backup journal's position as stored in the database when this sender
+     * was opened. */
+    struct backup_journal_position     stored_position;
+    /* True if the journal file's ID in stored_position has been decrypted. */
+    bool                               has_stored_id;
+    /* Follows SQLite's write-ahead log. NULL on PostgreSQL, where only files are sent. */
+    struct wal_reader                 *tail;
+    struct backup_journal_file         file;
+    /* The open file that holds the database's highest row IDs (outdated_database_check.h). It is
+     * reopened for each journal file. */
+    int                                progress_fd;
+    struct backup_journal_state        state; /* the journal's state after the last write */
+    const char     *error_text; /* the last write's error message; NULL if it succeeded */
+    /* When the sender last made progress, by the monotonic clock. Any thread may read this
+     * value. */
+    _Atomic int64_t progress_ms;
+    uint8_t         read_buffer[JOURNAL_CONTENT_MAX];
+};
+/* Prepares the sender *s, which must start as all zeros. Call backup_journal_sender_close even
+ * after an error. */
+enum gz_err backup_journal_sender_open(struct db *db, const struct backup_journal_options *o,
+                                       struct backup_journal_sender *s);
+void        backup_journal_sender_close(struct backup_journal_sender *s);
+/* Tells from an error message of this module which disk or folder is at fault. `error_text` may be
+ * NULL. */
+enum backup_journal_fault backup_journal_classify_send_error(const char *error_text);
+/* Writes all new changes to the journal. May block forever if the disk hangs. After an error, the
+ * next call sends the same data again. */
+enum gz_err backup_journal_send_changes(struct backup_journal_sender *s, unsigned flags);

@@ -1,0 +1,67 @@
+/* Encodes a backup's unencrypted label (whose it is and when it was made) and its file name. Also
+ * finds and prunes the backups in a folder. */
+#pragma once
+#include "base/time.h"
+#include "core/key.h"
+
+#define BACKUP_KIND   "backup" /* the file type named in a backup's header */
+#define BACKUP_ENDING ".gzbackup"
+
+enum { BACKUP_PATH_SIZE = 4096, BACKUP_NAME_SIZE = 256, BACKUP_LABEL_SIZE = 320 };
+
+enum backed_up_process_type {
+    BACKUP_BANK,
+    BACKUP_COURT,
+    BACKUP_WITNESS,
+    BACKUP_NODE,
+    BACKUP_ROLES
+};
+const char *backed_up_process_type_name(
+    enum backed_up_process_type role); /* the process's command name, such as "bank" */
+
+struct backup_label {
+    enum backed_up_process_type role;
+    char                        organisation[KEY_NAME_MAX + 1];
+    char     genesis[2 * HASH_SIZE + 1]; /* the hash of the chain's genesis, in hex */
+    int64_t  made_ms;
+    uint64_t generation; /* the master keys' version; 0 if the process has no master keys */
+};
+static inline struct time backup_made_at(const struct backup_label *l)
+{
+    return (struct time){l->made_ms / 1000, (int32_t)(l->made_ms % 1000) * 1000000};
+}
+void        backup_label_encode(const struct backup_label *l, char out[BACKUP_LABEL_SIZE]);
+/* Parses the text of a backup's label. GZ_MALFORMED: the text is not a valid label. */
+enum gz_err backup_label_decode(const char *text, struct backup_label *out);
+/* Reads a file's label without a key, so the label is not authenticated. GZ_MALFORMED: the file is
+ * not a backup. */
+enum gz_err backup_label_read(int fd, struct backup_label *out);
+/* Whether both labels have the same role, organisation and chain. */
+bool backup_labels_have_same_owner(const struct backup_label *a, const struct backup_label *b);
+
+/* Writes the file name, such as "bank-ccb.sd-20261227-033000.123.gzbackup", in Beijing time. */
+void backup_file_name(const struct backup_label *l, char out[BACKUP_NAME_SIZE]);
+/* Writes the temporary name of an unfinished backup. It is the same for each backup of a
+ * process. */
+void backup_partial_file_name(const struct backup_label *l, char out[BACKUP_NAME_SIZE]);
+
+/* Keeps backup names in order of creation even after the clock was wrong. This process's backups
+ * that are dated later than the new one, `made`, are renamed to "bank-ccb.sd-0-ahead-20280131-…",
+ * which sorts before every date. */
+enum gz_err backup_rename_future_dated_files(const char *folder, const struct backup_label *made);
+/* Finds the backup of this owner ("bank ccb.sd") that was begun closest to at_ms. GZ_MISSING: none
+ * is within ten minutes. */
+enum gz_err backup_find_closest_in_time(const char *folder, const char *owner, int64_t at_ms,
+                                        char path[BACKUP_PATH_SIZE]);
+/* Finds the newest backup in a folder that holds only one process's backups. GZ_MISSING: it has
+ * none. GZ_CONFLICT: it has those of several processes. */
+enum gz_err backup_find_newest_if_single_owner(const char *folder, char path[BACKUP_PATH_SIZE]);
+/* Finds this process's newest backup in the folder by file name alone, so that a damaged one is not
+ * silently skipped. GZ_MISSING: there is none. */
+enum gz_err backup_find_newest(const char *folder, const struct backup_label *own,
+                               char path[BACKUP_PATH_SIZE]);
+/* Removes this process's old backups after the new backup `made`. All backups under earlier master
+ * keys are removed. Of the rest, the newest `keep_count` stay. The last successfully tested backup
+ * stays too, since all later ones may share the same damage. */
+enum gz_err backup_prune(const char *folder, const struct backup_label *made, unsigned keep_count,
+                         int64_t tested_backup_made_ms);

@@ -1,0 +1,60 @@
+#include "app/operation/backup_status_file.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "host/file.h"
+#include "host/json_object_builder.h"
+#include "host/json_ref.h"
+
+#define STATE_FILE "backup-state.json"
+enum { STATE_MAX = 4096, FILE_MODE = 0600 };
+
+static void copy_json_string_member(const json_t *state, const char *name, char *out, size_t size)
+{
+    const char *text = json_string_value(json_object_get(state, name));
+    (void)snprintf(out, size, "%s", text == NULL ? "" : text);
+}
+
+void backup_state_read(const char *folder, struct backup_state *out)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    char                       path[BACKUP_PATH_SIZE];
+    *out = (struct backup_state){0};
+    if (path_join(folder, STATE_FILE, path, sizeof path) != GZ_OK ||
+        file_read(path, STATE_MAX, &text) != GZ_OK)
+        return;
+    DEFER(json_unref) json_t *j = json_parse(buf_bytes(&text));
+    *out = (struct backup_state){.first_start_s = json_member_int(j, "first"),
+                                 .made_s = json_member_int(j, "made"),
+                                 .generation = (uint64_t)json_member_int(j, "generation"),
+                                 .folder_backup_s = json_member_int(j, "shelved"),
+                                 .folder_backup_generation =
+                                     (uint64_t)json_member_int(j, "shelved_generation"),
+                                 .tested_s = json_member_int(j, "tested"),
+                                 .tested_backup_made_ms = json_member_int(j, "proved_ms")};
+    copy_json_string_member(j, "name", out->name, sizeof out->name);
+    copy_json_string_member(j, "sum", out->checksum, sizeof out->checksum);
+    copy_json_string_member(j, "settings", out->config_hash, sizeof out->config_hash);
+    copy_json_string_member(j, "shelf", out->backup_folder_id, sizeof out->backup_folder_id);
+    out->is_backup_folder_gone = json_member_flag(j, "shelf_is_gone");
+}
+
+enum gz_err backup_state_write(const char *folder, const struct backup_state *s)
+{
+    char path[BACKUP_PATH_SIZE];
+    TRY(path_join(folder, STATE_FILE, path, sizeof path));
+    DEFER(json_unref)
+    json_t *j = JSON_OBJECT_OF(
+        PUT("first", s->first_start_s), PUT("made", s->made_s), PUT("generation", s->generation),
+        PUT("name", s->name), PUT("sum", s->checksum), PUT("shelved", s->folder_backup_s),
+        PUT("shelved_generation", s->folder_backup_generation), PUT("tested", s->tested_s),
+        PUT("proved_ms", s->tested_backup_made_ms), PUT("settings", s->config_hash),
+        PUT("shelf", s->backup_folder_id),
+        PUT("shelf_is_gone", (bool)((int)s->is_backup_folder_gone)));
+    char *text = json_dumps(j, JSON_INDENT(1));
+    if (text == NULL) return GZ_MEMORY;
+    const enum gz_err e = file_replace(path, bytes_str(text), FILE_MODE);
+    free(text);
+    return e;
+}

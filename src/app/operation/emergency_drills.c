@@ -1,0 +1,87 @@
+#include "app/operation/emergency_drills.h"
+
+#include "app/operation/record_operations_report.h"
+#include "base/beijing.h"
+#include "base/refusal.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "host/metric_registry.h"
+#include "store/operation/metric_queries.h"
+
+enum {
+    DRILL_NAME_MAX = 32,
+    CLOCKS_APART_S = 300, /* allowed clock skew, as a drill may run on another machine */
+};
+
+/* The drills in data/operation/drills, and the rehearsal of ending the service. */
+static const char *const shipped_drills[] = {"backup-restored", "court-away", "disk-full",
+                                             "key-stolen", "exit"};
+
+static bool is_drill_name(struct bytes name)
+{
+    return name.n > 0 && name.n <= DRILL_NAME_MAX &&
+           strspn((const char *)name.p, "abcdefghijklmnopqrstuvwxyz0123456789-") == name.n;
+}
+
+enum gz_err drill_record_report(const struct bank *bank, struct db *db, struct bytes text,
+                                struct time now, struct buf *why)
+{
+    DEFER(json_unref) json_t *report = json_parse(text);
+    const json_t             *passed = json_object_get(report, "passed");
+    const char               *name = json_member_str(report, "name");
+    char                      number[WORK_DRILL_NUMBER_SIZE];
+    struct time               ended;
+    if (!json_member_is(report, "type", "guzheng/drill/v1") || !json_is_boolean(passed) ||
+        !is_drill_name(json_member_bytes(report, "name")) ||
+        time_decode(json_member_bytes(report, "ended_at"), &ended) != GZ_OK || ended.s <= 0)
+        return refuse(why, GZ_MALFORMED, "这不是 guzheng drill run 写出的 report.json");
+    if (ended.s > now.s + CLOCKS_APART_S)
+        return refuse(why, GZ_MALFORMED, "演练的结束时间晚于当前时间：请核对两台机器的时钟");
+    format_emergency_drill_report_id(name, json_is_true(passed) ? DRILL_PASSED : DRILL_FAILED,
+                                     ended.s, number);
+    const struct operation_report r = {number, "演练", json_is_true(passed) ? "通过" : "未通过",
+                                       name,   ended,  text};
+    const enum gz_err             e = operation_report_record_on_chain(bank, db, &r);
+    if (e == GZ_CONFLICT) return refuse(why, e, "该报告已登记");
+    if (e == GZ_OK) log_line(LOG_INFO, "report", "recorded drill=%s verdict=%s", name, r.verdict);
+    return e;
+}
+
+enum gz_err drills_last_passed_json(struct db *db, json_t **out)
+{
+    DEFER(json_unref) json_t *list = json_array();
+    for (size_t i = 0; i < COUNT_OF(shipped_drills); i++) {
+        struct time passed = {0};
+        char        text[TIME_TEXT_SIZE];
+        TRY(last_passed_emergency_drill_time(db, shipped_drills[i], &passed.s));
+        json_t *row = json_pack("{ss ss?}", "name", shipped_drills[i], "passed_at",
+                                passed.s == 0 ? NULL : time_encode(passed, BEIJING_MINUTES, text));
+        TRY(json_append(list, row));
+    }
+    *out = json_incref(list);
+    return GZ_OK;
+}
+
+/* Returns when the server first started, and stores `now` if that time is not stored yet. A stored
+ * time in the future came from a wrong clock and is replaced too. */
+static int64_t get_or_store_first_start_time(struct file_backed_json *state, struct time now)
+{
+    const int64_t kept_s = json_member_int(state->object, "since_s");
+    if (kept_s == 0 || kept_s > now.s)
+        (void)json_object_set_new(state->object, "since_s", json_integer(now.s));
+    (void)!file_backed_json_save(state);
+    return kept_s == 0 || kept_s > now.s ? now.s : kept_s;
+}
+
+enum gz_err drills_update_age_metric(struct db *db, struct file_backed_json *state, struct time now)
+{
+    const int64_t first_s = get_or_store_first_start_time(state, now);
+    for (size_t i = 0; i < COUNT_OF(shipped_drills); i++) {
+        int64_t since_s = 0;
+        TRY(last_passed_emergency_drill_time(db, shipped_drills[i], &since_s));
+        if (since_s == 0) since_s = first_s;
+        metric_set(METRIC_DRILL_AGE, shipped_drills[i], since_s < now.s ? now.s - since_s : 0);
+    }
+    return GZ_OK;
+}

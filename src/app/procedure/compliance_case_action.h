@@ -1,0 +1,23 @@
+/* Applies one event to a case: a complaint, compensation, incident or service exit. The event's
+ * record, the new state, the deadline and the messages to customers are stored in one transaction.
+ * The caller then triggers publication of the record. */
+#pragma once
+#include "app/procedure/compliance_form_input.h"
+
+struct compliance_action_request {
+    /* The case's database row. For a new case, the caller sets only its kind. */
+    struct procedure_row row;
+    unsigned             event;
+    const json_t        *body; /* The answers to the event's form. */
+    struct bytes         attachment;
+    /* The number of unfinished cases, filings and other work that block the next step of shutting
+     * down the service. */
+    int64_t              exit_blocker_count;
+};
+/* Applies the requested event to its case and stores the result. The caller must have checked the
+ * user's access with compliance_case_check_access. Call it outside the key gate (the lock that
+ * keeps encryption keys from being replaced). */
+enum gz_err compliance_case_run_action(const struct compliance_user_context *u,
+                                       struct compliance_action_request *r, struct buf *why);
+/* Returns a sentence for the user with the cause of a refusal and its remedy. */
+const char *compliance_refusal_message(enum event_refusal refusal);

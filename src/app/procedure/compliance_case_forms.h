@@ -1,0 +1,71 @@
+/* The names, forms and permissions of the four procedures: complaint, compensation, incident and
+ * service exit. Each field of an event is declared once, as a compliance_event_field, which is used
+ * to show the form field, to read its answer and to decode the stored event. */
+#pragma once
+#include "app/form/input_form.h"
+#include "app/people/test_event_json_reader.h"
+#include "compliance/permission_action_codes.h"
+#include "compliance/procedure.h"
+
+/* The part of struct procedure_event that a field fills. The state machine ignores the first five
+ * slots, SLOT_TEXT to SLOT_REASON. */
+enum event_field_target {
+    SLOT_TEXT,
+    SLOT_LOAN,   /* typed as a contract number, and stored as the loan's internal ID */
+    SLOT_PERSON, /* typed as an identity number, and stored as its keyed hash */
+    SLOT_FILE,
+    /* The reason for the event. A form without such a field gets an optional remark field. */
+    SLOT_REASON,
+    SLOT_CHOICE,
+    SLOT_METHOD,
+    SLOT_LOSS,
+    SLOT_MONEY,
+    SLOT_INTEGER,
+    SLOT_DAY,
+    SLOT_TIME,
+    SLOT_ASSIGNEE,
+    SLOT_AGAINST,
+    SLOT_INCIDENT_FACTS,
+};
+struct compliance_event_field {
+    enum event_field_target slot;
+    /* The definition of the form field. A field without a label is not entered by the user but
+     * filled in by the program. */
+    struct form_field       field;
+    /* If not NULL, the form for customers omits this field and uses this value as their answer. */
+    const char             *customer_default;
+};
+enum { PROCEDURE_MEMBERS_MAX = 9 };
+struct compliance_event_form {
+    const char                   *label;
+    enum act                      permission;
+    const char                   *consequences; /* Tells the user the action's consequences. */
+    /* The form's fields. The list ends at the first entry without a key. */
+    struct compliance_event_field fields[PROCEDURE_MEMBERS_MAX];
+    const char
+        *phone_label; /* The label in the phone UI. Customers see only events that have one. */
+    bool shows_reason_to_customer; /* The customer can read the reason that staff wrote. */
+};
+struct compliance_state_info {
+    const char *code, *label, *display_style;
+    /* The label of the task that staff must do next in this state. NULL: the case has ended. */
+    const char *next_task_label;
+    /* The permission of the staff who must meet this state's deadline. ACT_NONE: nobody at the
+     * bank. */
+    enum act    responsible_permission;
+};
+extern const struct compliance_case_type {
+    /* The procedure's name, the name of its list, its Chinese label and the prefix of its case
+     * numbers. For example: "grievance", "grievances", 投诉, "T". */
+    const char                         *name, *list_name, *label, *number_prefix;
+    const struct compliance_state_info *states;
+    const struct compliance_event_form *forms;
+    size_t                              states_n;
+} procedure_tables[PROCEDURE_KINDS];
+
+extern const struct form_choice report_rule_choices[], report_kind_choices[], exit_step_choices[],
+    yes_no_choices[];
+
+/* Reads an event's fields from the JSON reader, and sets r->has_error if one is invalid. */
+struct procedure_event compliance_event_decode(enum procedure_kind        kind,
+                                               struct event_field_reader *r);

@@ -1,0 +1,71 @@
+#include "app/robot/lookalike_suit_detection.h"
+
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "store/litigation/website_filing.h"
+
+static enum gz_err append_receipt_number(void *ctx, const char *receipt)
+{
+    return json_append(ctx, json_string(receipt));
+}
+
+static const json_t *filing_parameters_of_task(const json_t *task_json)
+{
+    return json_object_get(json_object_get(task_json, "parameters"), "申请");
+}
+
+/* Compares two suits by the same fields by which the robot script court-filing.yaml recognises a
+ * suit on the court's site. */
+static bool are_suits_alike(const json_t *a, const json_t *b)
+{
+    static const char *const members[] = {"被告名单", "标的额"};
+    for (size_t i = 0; i < COUNT_OF(members); i++) {
+        const json_t *own = json_object_get(a, members[i]);
+        if (own == NULL || !json_equal(own, json_object_get(b, members[i]))) return false;
+    }
+    return true;
+}
+
+struct similar_suit_search {
+    const struct robot_task_context *o;
+    const json_t                    *application;
+    struct buf                      *why;
+};
+
+/* Called for each other robot task that has filed a suit, or is about to, but has no receipt number
+ * yet. If that suit looks like the one to be filed now, writes a message that the new task must
+ * wait. */
+static enum gz_err detect_similar_pending_suit(void *ctx, int64_t task)
+{
+    const struct similar_suit_search        *x = ctx;
+    DEFER(robot_task_fini) struct robot_task t = {0};
+    DEFER(json_unref) json_t                *text = NULL;
+    TRY(robot_task_get(x->o->db, task, &t));
+    const enum gz_err e = robot_task_decrypt(x->o, &t, &text);
+    if (e != GZ_OK) return e == GZ_ERASED ? GZ_OK : e;
+    const json_t *begun = json_object_get(json_object_get(text, "saved"), "begun");
+    if (x->why->n > 0 || json_object_size(begun) == 0 ||
+        !are_suits_alike(x->application, filing_parameters_of_task(text)))
+        return GZ_OK;
+    return buf_addf(x->why,
+                    "合同 %s 的案件与本案被告、标的额均相同，提交后尚未获取收件编号："
+                    "待该案查明后再办理本案",
+                    json_string_value(json_object_get(text, "contract_no")));
+}
+
+enum gz_err similar_suits_add_receipt_numbers(const struct robot_task_context *o,
+                                              const struct flow *f, const struct robot_task *t,
+                                              json_t *task_json, struct buf *why)
+{
+    struct similar_suit_search               x = {o, filing_parameters_of_task(task_json), why};
+    const struct other_website_filings_query asker = {f->system, bytes_str(t->external_login),
+                                                      t->id};
+    json_t                                  *receipts = json_array();
+    TRY(json_put(json_object_get(task_json, "parameters"), "别件编号", receipts));
+    if (f->purpose != FLOW_FILE) return GZ_OK;
+    TRY(website_filing_list_other_receipts(o->db, &asker, append_receipt_number, receipts));
+    TRY(website_filing_list_duplicate_receipts(o->db, f->system, append_receipt_number, receipts));
+    return x.application == NULL ? GZ_OK
+                                 : website_filing_list_tasks_without_receipt(
+                                       o->db, &asker, detect_similar_pending_suit, &x);
+}

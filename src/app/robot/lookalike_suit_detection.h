@@ -1,0 +1,13 @@
+/* Distinguishes suits with the same defendants and amount. They look alike on a court's site, where
+ * a robot checks whether its suit was already filed. */
+#pragma once
+#include "app/robot/robot_task_control.h"
+
+/* Adds the receipt numbers of other filings to a filing task's parameter 别件编号 (other filings'
+ * numbers), so that the robot does not mistake them for its own. Call it before the task is leased,
+ * with the task's decrypted JSON.
+ * If a similar suit may be on the site under an unknown number, *why explains that this task must
+ * wait. GZ_BUSY: another suit was just filed, and its number is about to be stored. */
+enum gz_err similar_suits_add_receipt_numbers(const struct robot_task_context *o,
+                                              const struct flow *f, const struct robot_task *t,
+                                              json_t *task_json, struct buf *why);

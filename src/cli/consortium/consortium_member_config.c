@@ -1,0 +1,193 @@
+#include "cli/consortium/consortium_member_config.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/text.h"
+#include "cli/consortium/ledger_command.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "log/sent_journal.h"
+#include "process/court_config.h"
+#include "process/process_store.h"
+
+void consortium_member_fini(struct consortium_member_process *m)
+{
+    process_genesis_fini(&m->genesis);
+    config_free(&m->config);
+}
+
+enum gz_err path_append_suffix(const char *path, const char *suffix, char out[LEDGER_PATH_SIZE])
+{
+    return snprintf(out, LEDGER_PATH_SIZE, "%s%s", path, suffix) < LEDGER_PATH_SIZE ? GZ_OK
+                                                                                    : GZ_LIMIT;
+}
+
+/* --- reading a member process's configuration file -------------------------------------------- */
+
+/* A configuration file does not name its type of process, so this tries every type. If none fits,
+ * it prints the shortest list of errors. */
+static enum gz_err read_config_of_any_process_type(const char                       *path,
+                                                   struct consortium_member_process *m)
+{
+    const struct {
+        const struct config_row *rows;
+        size_t                   n;
+    } tables[] = {[MEMBER_BANK] = {bank_config, bank_config_n},
+                  [MEMBER_WITNESS] = {witness_config, witness_config_n},
+                  [MEMBER_PLATFORM] = {court_config, court_config_n},
+                  [MEMBER_NODE] = {node_config, node_config_n}};
+    DEFER(buf_fini) struct buf fewest = {0};
+    for (size_t i = 0; i < COUNT_OF(tables); i++) {
+        DEFER(buf_fini) struct buf defects = {0};
+        m->process = (enum member_process_type)i;
+        if (config_read(path, tables[i].rows, tables[i].n, &m->config, &defects) == GZ_OK)
+            return GZ_OK;
+        if (i > 0 && defects.n >= fewest.n) continue;
+        fewest.n = 0;
+        TRY(buf_add(&fewest, buf_bytes(&defects)));
+    }
+    fprintf(stderr, "guzheng ledger: %s 不是银行、法院共签、受理平台或节点可用的配置\n%.*s", path,
+            (int)fewest.n, fewest.n == 0 ? "" : (const char *)fewest.p);
+    return GZ_MALFORMED;
+}
+
+static void add_configured_member_key(struct consortium_member_process *m, enum key_purpose purpose,
+                                      const char *setting)
+{
+    m->keys[m->keys_n++] = (struct member_key){purpose, config_text(m->config, setting)};
+}
+
+enum gz_err consortium_member_read_config(const char                       *config_path,
+                                          struct consortium_member_process *out)
+{
+    char mirror[2 * HASH_SIZE + 1];
+    TRY(read_config_of_any_process_type(config_path, out));
+    TRY(process_read_genesis(config_text(out->config, "genesis"), &out->genesis));
+    const char *folder = config_text(out->config, "folder");
+    out->organisation = config_text(out->config, "organisation");
+    if (out->process == MEMBER_NODE) {
+        add_configured_member_key(out, KEY_LOG, "log_key");
+        add_configured_member_key(out, KEY_WITNESS, "witness_key");
+        return path_join(folder, ".", out->log_folder, sizeof out->log_folder);
+    }
+    if (out->process == MEMBER_WITNESS) {
+        const struct hash h = hash_of(SUITE_INTL, out->genesis.genesis.origin);
+        text_to_hex(BYTES_OF(h.b), mirror);
+        add_configured_member_key(out, KEY_WITNESS, "witness_key");
+        return path_join(folder, mirror, out->log_folder, sizeof out->log_folder);
+    }
+    const bool is_bank = out->process == MEMBER_BANK;
+    out->is_on_chain = config_text(out->config, "node_url")[0] != 0;
+    if (is_bank && !out->is_on_chain) add_configured_member_key(out, KEY_LOG, "log_key");
+    add_configured_member_key(out, KEY_SUBMISSION, "submission_key");
+    if (is_bank) add_configured_member_key(out, KEY_RECEIPT, "receipt_key");
+    return path_join(folder, is_bank ? "log" : "mirror", out->log_folder, sizeof out->log_folder);
+}
+
+/* --- locking and opening the data of a member process that is not running --------------------- */
+
+void member_process_locks_fini(struct member_process_locks *locks)
+{
+    file_close(&locks->chain_lock_fd);
+    file_close(&locks->sender_lock_fd);
+}
+
+enum gz_err consortium_member_lock_folders(const struct consortium_member_process *m,
+                                           struct member_process_locks            *locks)
+{
+    DEFER(buf_fini) struct buf none = {0};
+    char                       chain[LEDGER_PATH_SIZE];
+    /* A witness (a court's cosigning process) locks its whole folder, because it has no `chain`
+     * sub-folder unless it keeps a copy of the log. */
+    enum gz_err                e =
+        path_join(m->log_folder, m->process == MEMBER_WITNESS ? "." : "chain", chain, sizeof chain);
+    if (e == GZ_OK && access(chain, F_OK) == 0) e = folder_lock(chain, &locks->chain_lock_fd);
+    if (e == GZ_OK && (m->process == MEMBER_BANK || m->process == MEMBER_PLATFORM))
+        e = sent_journal_claim(config_text(m->config, "submitted"), &locks->sender_lock_fd);
+    if (e != GZ_BUSY) return process_say("ledger", m->log_folder, e, &none);
+    fprintf(stderr, "guzheng ledger: %s 正在使用：请先停止该进程，未作改动 (in use)\n",
+            m->log_folder);
+    return e;
+}
+
+enum gz_err consortium_member_open_database(const struct consortium_member_process *m,
+                                            struct db                             **out)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    if (process_lacks_database(m->config)) {
+        const bool  is_file = store_engine_configured(m->config) == STORE_SQLITE;
+        const char *path = is_file ? config_text(m->config, "database") : "(database_url)";
+        fprintf(stderr, "guzheng ledger: 没有数据库 %s：请先从备份恢复 (no database)\n", path);
+        return GZ_MISSING;
+    }
+    const enum gz_err e = m->process == MEMBER_BANK
+                              ? process_open_database(m->config, out, &why)
+                              : process_open_court_database(m->config, out, &why);
+    return process_say("ledger", "数据库无法打开 (database)", e, &why);
+}
+
+/* --- creating replacement keys (`guzheng ledger new-keys`) ------------------------------------ */
+
+/* Creates the replacement for a member's key and appends its public key to `out`. Reuses a
+ * replacement that an earlier run created and that is not yet in use. */
+static enum gz_err make_replacement_key(const struct consortium_member_process *m,
+                                        const struct member_key *k, struct buf *out)
+{
+    DEFER(signer_free) struct signer *made = NULL;
+    DEFER(buf_fini) struct buf        none = {0};
+    const struct genesis             *g = &m->genesis.genesis;
+    const struct bytes name = k->purpose == KEY_LOG ? g->origin : bytes_str(m->organisation);
+    char               path[LEDGER_PATH_SIZE];
+    struct key         key;
+    TRY(path_append_suffix(k->path, NEXT_KEY_SUFFIX, path));
+    if (access(path, F_OK) != 0)
+        TRY(process_say("ledger", path, signer_create(path, g->suite, k->purpose, name, &key),
+                        &none));
+    TRY(process_open_any_signer(g, k->purpose, m->organisation, path, &made));
+    TRY(key_encode(signer_key(made), out));
+    fprintf(stderr, "新的 %s 私钥：%s（尚未启用）\n", process_purpose_word(k->purpose), path);
+    return GZ_OK;
+}
+
+/* Prints the node's member.json with its new keys. The next trust policy is built from all members'
+ * files. */
+static enum gz_err print_member_json_with_new_keys(const struct consortium_member_process *m,
+                                                   const char                             *config)
+{
+    const char *slash = strrchr(config, '/');
+    char        path[LEDGER_PATH_SIZE];
+    (void)snprintf(path, sizeof path, "%.*smember.json",
+                   slash == NULL ? 0 : (int)(slash + 1 - config), config);
+    DEFER(json_unref) json_t *member = json_load_file(path, 0, NULL);
+    if (!json_is_object(member)) {
+        fprintf(stderr, "guzheng ledger: %s 不可用 (cannot be read)\n", path);
+        return GZ_MISSING;
+    }
+    for (size_t i = 0; i < m->keys_n; i++) {
+        DEFER(buf_fini) struct buf vkey = {0};
+        TRY(make_replacement_key(m, &m->keys[i], &vkey));
+        json_member_set(member, process_purpose_word(m->keys[i].purpose), buf_bytes(&vkey));
+    }
+    return json_dumpf(member, stdout, JSON_INDENT(1)) == 0 && puts("") >= 0 ? GZ_OK : GZ_IO;
+}
+
+enum gz_err ledger_make_replacement_keys(const struct ledger_options *o)
+{
+    DEFER(consortium_member_fini) struct consortium_member_process m = {0};
+    DEFER(buf_fini) struct buf                                     text = {0};
+    TRY(consortium_member_read_config(o->config, &m));
+    if (m.process == MEMBER_NODE) return print_member_json_with_new_keys(&m, o->config);
+    if (policy_count_logs(m.genesis.genesis.policy) > 1) {
+        fputs("guzheng ledger: 联盟链上由成员表决换钥：见 guzheng gov --help (rotate-key, "
+              "close-policy)\n",
+              stderr);
+        return GZ_MISMATCH;
+    }
+    for (size_t i = 0; i < m.keys_n; i++) {
+        TRY(make_replacement_key(&m, &m.keys[i], &text));
+        TRY(buf_add_byte(&text, '\n'));
+    }
+    return fwrite(text.p, 1, text.n, stdout) == text.n ? GZ_OK : GZ_IO;
+}

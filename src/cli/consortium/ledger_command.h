@@ -1,0 +1,20 @@
+/* The subcommands of `guzheng ledger`. Each explains its failures on standard error. */
+#pragma once
+#include "cli/consortium/log_sides.h"
+
+struct ledger_options {
+    const char  *config, *genesis, *other_config, *operator_name;
+    bool         as_json, takes_over;
+    /* The value of --no-quorum: the log size at a checkpoint that this court cosigned but too few
+     * others did. */
+    uint64_t     no_quorum_size;
+    char *const *arguments; /* The arguments after the subcommand. */
+    size_t       arguments_n;
+};
+
+enum gz_err ledger_show_last_checkpoints(const struct ledger_options *o);
+enum gz_err ledger_make_replacement_keys(const struct ledger_options *o);
+enum gz_err ledger_switch_to_continued_log(const struct ledger_options *o);
+/* Imports the records that only the other copy of the bank's server has, after both copies ran at
+ * once. GZ_CONFLICT means that the merge finished, but some records need manual attention. */
+enum gz_err ledger_merge_forked_bank_records(const struct ledger_options *o);

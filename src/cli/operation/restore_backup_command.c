@@ -1,0 +1,182 @@
+/* guzheng restore: restores a backup. With --old-is-off, records the operator's confirmation that
+ * no other copy of a restored bank is running. */
+#include <errno.h>
+#include <pwd.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "app/evidence/confirm_old_off.h"
+#include "app/operation/journal.h"
+#include "base/text.h"
+#include "cli/commands.h"
+#include "cli/operation/restore_backup_file.h"
+#include "cli/print_usage_error.h"
+#include "host/error_text.h"
+#include "host/file.h"
+#include "host/command_line_options.h"
+#include "log/comeback.h"
+#include "process/pair_config.h"
+#include "process/failover_after_restore.h"
+#include "process/process_store.h"
+#include "store/evidence/audit.h"
+
+enum { STATUS_REFUSED = 1, PATH_SIZE = 1024 };
+
+static const char usage[] =
+    "usage: guzheng restore FILE --folder NEW --key F\n"
+    "                       [--journal FOLDER [--up-to-gap] | --without-journal]\n"
+    "                       [--sum HEX] [--keys-from FOLDER] [--files-only]\n"
+    "       guzheng restore --old-is-off FOLDER [--by NAME]\n"
+    "  将 guzheng backup 写出的 FILE 恢复到空目录 NEW，并说明后续步骤。"
+    "请以进程的用户运行。\n"
+    "  FILE 也可以是存放备份的目录：选用与备份流水衔接的一份，没有流水的选用最新的一份。\n"
+    "  --key F              backup_keys 中任一公钥的私钥\n"
+    "  --journal FOLDER     备份流水的目录：补齐备份之后受理的全部内容\n"
+    "  --up-to-gap          流水有缺口时，只恢复到缺口之前\n"
+    "  --without-journal    放弃备份流水及备份之后受理的内容。本项和 --journal 都未给出的，\n"
+    "                       只作试恢复：备份流水中有更晚的写入时，进程拒绝启动\n"
+    "  --files-only         PostgreSQL 完好，仅进程所在的机器损毁："
+    "恢复数据库之外的全部内容\n"
+    "  --keys-from FOLDER   封存主密钥的目录：销毁贷款之前的备份，据此拒绝\n"
+    "  --sum HEX            备份的清单摘要，见日报或 guzheng backup 的输出；"
+    "不一致则不恢复\n"
+    "  银行由旧副本恢复后，如原副本仍在运行，两个副本同时写入账本，法院将永久停止共签。\n"
+    "  因此恢复的副本暂不上链（数据接收不受影响），待人工确认：无其他副本在运行，"
+    "也不会再启动。\n"
+    "  --old-is-off FOLDER  确认；FOLDER 是银行进程的目录（其中有 config.yaml），进程是否在运行\n"
+    "                       均可。运行中的进程数秒内自动继续\n"
+    "  --by NAME            确认人，记入操作日志；默认为当前系统用户\n"
+    "退出码：0 已恢复或已确认，1 被拒绝，或无待确认事项（未作改动），2 参数错误\n";
+
+struct restore_command_options {
+    /* For --old-is-off: the restored folder, and who confirms that the old server is off. */
+    const char                   *folder, *confirmed_by;
+    struct backup_restore_options restore;
+    bool                          help;
+};
+
+static bool parse_restore_options(int argc, char **argv, struct restore_command_options *o)
+{
+    bool                        is_up_to_gap = false;
+    const struct command_option options[] = {
+        {"old-is-off", .text = &o->folder},
+        {"by", .text = &o->confirmed_by},
+        {"folder", .text = &o->restore.target_folder},
+        {"key", .text = &o->restore.private_key_path},
+        {"sum", .text = &o->restore.expected_checksum},
+        {"journal", .text = &o->restore.journal_folder},
+        {"up-to-gap", .flag = &is_up_to_gap},
+        {"without-journal", .flag = &o->restore.abandons_journal},
+        {"keys-from", .text = &o->restore.custodian_folder},
+        {"files-only", .flag = &o->restore.is_files_only},
+        {"help", .flag = &o->help},
+        {0}};
+    if (!options_parse(argc, argv, options)) return false;
+    o->restore.gap_rule = is_up_to_gap ? JOURNAL_UP_TO_GAP : JOURNAL_REFUSE_GAP;
+    if (o->help) return true;
+    if (o->restore.abandons_journal && (o->restore.journal_folder != NULL || optind == argc))
+        return false;
+    if (optind < argc) {
+        o->restore.backup_path = argv[optind];
+        return optind + 1 == argc && o->folder == NULL && o->confirmed_by == NULL &&
+               o->restore.private_key_path != NULL && o->restore.target_folder != NULL &&
+               o->restore.target_folder[0] != 0;
+    }
+    return o->restore.target_folder == NULL && o->restore.private_key_path == NULL &&
+           o->restore.journal_folder == NULL && !o->restore.is_files_only && o->folder != NULL &&
+           o->folder[0] != 0 &&
+           (o->confirmed_by == NULL || (text_says_something(bytes_str(o->confirmed_by)) &&
+                                        strlen(o->confirmed_by) <= AUDIT_TEXT_MAX));
+}
+
+/* Returns the login name of the person who runs the command, even under sudo. */
+static const char *invoking_user_login_name(void)
+{
+    const char          *behind = getuid() == 0 ? getenv("SUDO_USER") : NULL;
+    const struct passwd *user = getpwuid(getuid());
+    if (behind != NULL && behind[0] != 0) return behind;
+    return user == NULL ? "?" : user->pw_name;
+}
+
+static enum gz_err refuse_restore(enum gz_err e, const char *sentence, struct buf *why)
+{
+    why->n = 0;
+    TRY(buf_add_str(why, sentence));
+    return e;
+}
+
+static enum gz_err read_restored_bank_config(const char *folder, struct config **out,
+                                             struct buf *why)
+{
+    struct stat st;
+    char        path[PATH_SIZE];
+    if (stat(folder, &st) != 0)
+        return refuse_restore(GZ_MISSING, "目录不存在，请核对 --old-is-off 所给的路径", why);
+    if (path_join(folder, "config.yaml", path, sizeof path) != GZ_OK) return GZ_LIMIT;
+    if (access(path, R_OK) != 0 && errno == EACCES)
+        return refuse_restore(GZ_DENIED, "无权读取该目录：请以银行进程的用户或 root 运行", why);
+    if (stat(path, &st) != 0)
+        return refuse_restore(
+            GZ_MISSING, "该目录不是银行进程的目录：其中缺少 config.yaml，请给出银行进程的目录",
+            why);
+    if (config_read(path, bank_config, bank_config_n, out, why) != GZ_OK)
+        return refuse_restore(
+            GZ_MALFORMED,
+            "其中的 config.yaml 不是银行进程的配置，或有错：请给出银行进程的目录；有错的，"
+            "guzheng bank 启动时逐项列出",
+            why);
+    return GZ_OK;
+}
+
+/* Checks that the restored bank still waits for the operator to confirm (--old-is-off) that the old
+ * server is shut down. This runs before the database is opened, because a bank that never ran has
+ * no database. */
+static enum gz_err check_restore_awaits_confirmation(const char *folder, struct buf *why)
+{
+    struct comeback c = {0};
+    TRY(comeback_read(folder, &c));
+    if (c.noticed_s == 0)
+        return refuse_restore(GZ_MISSING,
+                              "无待确认事项，未作改动。刚恢复的副本请先启动：与法院核对后如需确认，"
+                              "guzheng status 将给出提示",
+                              why);
+    if (!comeback_waits(&c))
+        return refuse_restore(
+            GZ_CONFLICT, "已确认，无需再次确认。如仍未上链，请用 guzheng status 查看原因", why);
+    return GZ_OK;
+}
+
+static enum gz_err confirm_old_instance_is_off(const struct restore_command_options *o,
+                                               struct buf                           *why)
+{
+    DEFER(config_free) struct config *config = NULL;
+    DEFER(db_close) struct db        *db = NULL;
+    const char *by = o->confirmed_by != NULL ? o->confirmed_by : invoking_user_login_name();
+    TRY(read_restored_bank_config(o->folder, &config, why));
+    const char *folder = pair_state_folder(config);
+    TRY(failover_move_restored_files_to_shared(config, why));
+    TRY(check_restore_awaits_confirmation(folder, why));
+    TRY(process_open_database(config, &db, why));
+    TRY(journal_try(db, why));
+    TRY(confirm_old_off(folder, db, bytes_str(by), clock_now()));
+    printf("已确认无其他副本在运行（%s），已记入操作日志。银行进程将自动继续；"
+           "guzheng status 说明是否还须 guzheng import\n",
+           by);
+    return GZ_OK;
+}
+
+int command_restore(int argc, char **argv)
+{
+    DEFER(buf_fini) struct buf     why = {0};
+    struct restore_command_options o = {0};
+    if (!parse_restore_options(argc, argv, &o)) return print_usage_and_fail(usage);
+    if (o.help) return fputs(usage, stdout) < 0;
+    const enum gz_err e = o.restore.backup_path != NULL ? restore_from_backup_file(&o.restore, &why)
+                                                        : confirm_old_instance_is_off(&o, &why);
+    if (e == GZ_OK) return STATUS_OK;
+    if (why.n > 0) fprintf(stderr, "guzheng restore: %.*s\n", (int)why.n, (const char *)why.p);
+    else fprintf(stderr, "guzheng restore: %s\n", error_text(e));
+    return STATUS_REFUSED;
+}

@@ -1,0 +1,9 @@
+/* The commands for a bank that shuts down this service for good: `guzheng exit export` exports all
+ * data, `open` decrypts an export, and `--rehearse` rehearses the shutdown. */
+#pragma once
+#include <stdbool.h>
+
+extern const char exit_work_usage[];
+
+bool service_shutdown_is_subcommand(int argc, char **argv);
+int  service_shutdown_run_command(int argc, char **argv);

@@ -1,0 +1,27 @@
+/* Reads robot scripts (flows) and their companion files for a command. Errors are printed on
+ * standard error. */
+#pragma once
+#include <jansson.h>
+
+#include "host/command_line_options.h"
+#include "robot/flow_definition.h"
+#include "robot/suit_vocabulary.h"
+#include "robot/label_dictionary.h"
+
+/* Reads the robot's dictionary of page labels from `path`. If that is NULL, uses words.yaml beside
+ * the script `flow`, or else the built-in dictionary. */
+enum gz_err robot_script_read_label_dictionary(const char *path, const char *flow,
+                                               struct label_dictionary **out);
+enum gz_err robot_script_read_suit_terms(const char *path, struct suit_vocabulary **out);
+enum gz_err robot_script_read_file(const char *path, struct flow **out);
+/* Warns of punctuation that YAML may read differently than the author meant. Returns GZ_MALFORMED
+ * if a mistake is almost certain. */
+enum gz_err robot_script_check_yaml_punctuation(const char *path);
+/* Reads the account that a robot script refers to as ${账号}: the website's URL and the login
+ * details. The file is a YAML map that no other user may read (mode 0600). */
+enum gz_err robot_script_read_website_account(const char *path, json_t **out);
+/* Option handlers that add values to the JSON object at option->parse_target:
+ * robot_parse_name_value_option parses "name=value", and robot_read_values_file_option reads a JSON
+ * file. Both print an error and return false for invalid input. */
+bool        robot_parse_name_value_option(const struct command_option *option, const char *text);
+bool        robot_read_values_file_option(const struct command_option *option, const char *path);

@@ -1,0 +1,66 @@
+/* The state machine of one alarm. An alarm begins, or gets a higher level, as soon as its cause is
+ * reported. Its row in alarms.tbl specifies when it is lowered or ended. Pure: each event carries
+ * the time. */
+#pragma once
+#include "base/time.h"
+#include "compliance/alarm_codes_and_levels.h"
+
+enum {
+    ALARM_QUIET_MS = 60 * 1000, /* how long its cause must stay reduced or absent before an alarm is
+                                   lowered or ended */
+    ALARM_SUBJECT_SIZE = 128,
+    ALARM_NAME_SIZE = 64,
+};
+
+/* One alarm, identified by its code and subject. An alarm is inactive while its level is
+ * ALARM_NONE. */
+struct alarm {
+    enum alarm_code  code;
+    /* What the alarm is about, such as a court, a file or a key, but never a person. */
+    char             subject[ALARM_SUBJECT_SIZE];
+    enum alarm_level level;
+    /* The severity last reported for the condition that caused the alarm. ALARM_NONE means that the
+     * condition is gone and the alarm will end soon. */
+    enum alarm_level cause;
+    struct time      since;
+    /* The monotonic time at which the alarm's cause was first reported as less severe than
+     * `level`. */
+    int64_t          calm_since_ms;
+    struct time      noted_at; /* When the alarm was acknowledged at its present level, or 0. */
+    char             noted_by[ALARM_NAME_SIZE];
+    /* The alarm is copied from the node or witness process, and ends when the original ends. */
+    bool             is_relayed;
+    /* True if the `evidence` folder held proofs of a chain member's misbehaviour while the alarm
+     * was active. */
+    bool             has_evidence;
+};
+
+struct alarm_event {
+    enum {
+        /* Reports how severe the alarm's cause is now, or ALARM_NONE if the cause is gone. */
+        ALARM_CAUSE,
+        ALARM_TICK,
+        ALARM_ACKNOWLEDGE, /* a person acknowledges the alarm with a note of what was done */
+    } kind;
+    enum alarm_level level;
+    const char      *by;
+    struct time      now;
+    /* now_ms is the monotonic time. quiet_ms is how long the alarm's cause must stay less severe
+     * before the alarm's level is lowered: ALARM_QUIET_MS, except in tests. */
+    int64_t          now_ms, quiet_ms;
+};
+
+enum alarm_transition {
+    ALARM_STAYS,
+    ALARM_BEGINS,
+    ALARM_RISES,
+    ALARM_FALLS,
+    ALARM_IS_ACKNOWLEDGED,
+    ALARM_ENDS
+};
+
+enum alarm_transition alarm_handle_event(struct alarm *a, const struct alarm_event *e);
+/* Returns true if an operator's acknowledgement ends this alarm. Other alarms stay active after an
+ * acknowledgement, until their cause is gone. */
+bool                  alarm_ends_when_acknowledged(const struct alarm *a);
+bool                  alarm_survives_restart(const struct alarm *a);

@@ -1,0 +1,120 @@
+/* The state machine of one person's consents for one loan, and of their data requests. Pure. */
+#pragma once
+#include "compliance/consent.h"
+#include "compliance/state_machine_common.h"
+
+enum { CONSENT_SHOWN_S = 30 * 60 };
+
+/* The loan contract's value in enum agreement. That enum lists only the five consents, so the
+ * contract reuses the value for "no agreement". */
+#define AGREEMENT_CONTRACT AGREEMENT_NONE
+/* The agreements' names, indexed by enum agreement; ends with NULL. */
+extern const char *const agreement_keys[];
+const char              *agreement_title(enum agreement a);
+
+struct consent_items {
+    struct bytes *all;
+    size_t        n;
+};
+bool consent_items_contain(struct consent_items items, struct bytes item);
+
+/* One published version of an agreement. */
+struct agreement_version {
+    enum agreement       agreement;
+    struct bytes         version, sm3;
+    struct date          effective_on;
+    struct consent_items required_items, optional_items;
+};
+struct published_agreement_versions {
+    struct agreement_version *all;
+    size_t                    n;
+};
+/* Returns the agreement's version that took effect most recently, or NULL if none has. Of versions
+ * with the same start date, the last in the list wins. */
+const struct agreement_version *agreement_version_in_force(
+    struct published_agreement_versions versions, enum agreement a, struct date today);
+
+enum consent_grant_state { GRANT_NONE, GRANT_LIVE, GRANT_WITHDRAWN, GRANT_OVER };
+extern const char *const grant_state_keys[];
+struct consent_grant_status {
+    enum consent_grant_state state;
+    struct date  until; /* The consent's last day; year 0 means that it does not expire. */
+    struct bytes shown_version;
+    /* When the customer was last shown the agreement's text, and the effects of withdrawing
+     * consent. Zero means never. */
+    struct time  shown_at, withdrawal_previewed_at;
+};
+
+/* What a customer can request about their personal data. Request types and results are stored by
+ * number, so only append. The arrays of their names end with NULL. */
+enum personal_data_request_type {
+    DATA_REQUEST_COPY,
+    DATA_REQUEST_CORRECT,
+    DATA_REQUEST_CREDIT,
+    DATA_REQUEST_ERASE,
+    DATA_REQUEST_EXPLAIN
+};
+enum personal_data_request_outcome { DATA_REQUEST_DONE, DATA_REQUEST_PARTLY, DATA_REQUEST_REFUSED };
+enum personal_data_request_stage {
+    DATA_REQUEST_UNASKED,
+    DATA_REQUEST_PENDING,
+    DATA_REQUEST_CLOSED
+};
+extern const char *const data_request_type_keys[], *const data_request_result_keys[];
+struct personal_data_request_status {
+    enum personal_data_request_stage state;
+    enum personal_data_request_type  request_type;
+    struct date                      asked_on;
+};
+/* Returns the deadline for the bank's answer to a customer's personal data request. */
+struct date personal_data_request_deadline(const struct personal_data_request_status *w);
+
+struct customer_consents {
+    struct published_agreement_versions texts;
+    bool                                is_contract_active;
+    struct time                         last_event_at; /* time of the last accepted event */
+    struct consent_grant_status         of[AGREEMENTS];
+    /* The caller sets this to the customer's data request that the next event is about. */
+    struct personal_data_request_status request;
+};
+
+/* The events that change a customer's consents and data requests. Each event's comment names the
+ * fields of consent_event that it uses, and the STEP_ codes with which it may be refused. */
+enum consent_event_kind {
+    /* Shows the customer an agreement's text (fields agreement, version, sm3). Refused if that
+     * version is not in force (STEP_TEXT). */
+    CONSENT_SHOW,
+    /* Gives consent (fields agreement, items, until). Refused for the loan contract
+     * (STEP_CONTRACT), if the text was not just shown (STEP_NOT_SHOWN), if the items do not fit the
+     * text (STEP_ITEMS), or if the end date has passed (STEP_PAST). */
+    CONSENT_GIVE,
+    CONSENT_PREVIEW_WITHDRAWAL, /* Shows what withdrawing `agreement` would stop. */
+    /* Withdraws consent (field agreement). Refused unless the customer was just shown the
+     * consequences (STEP_NOT_SHOWN). */
+    CONSENT_WITHDRAW,
+    /* Marks a consent as expired (field agreement). Refused until its last day has passed
+     * (STEP_EARLY). */
+    CONSENT_EXPIRE,
+    CONSENT_OPEN_REQUEST, /* Opens a customer's personal data request (field request_type). */
+    /* Answers a data request (fields outcome, has_ground). A full or partial denial is refused
+     * unless it gives a reason (STEP_GROUND). */
+    CONSENT_ANSWER_REQUEST,
+};
+extern const struct state_machine_event_rule consent_rows[];
+
+struct consent_event {
+    enum consent_event_kind            kind;
+    struct event_actor                 by;
+    enum agreement                     agreement;
+    struct bytes                       version, sm3;
+    struct consent_items               items;
+    struct date                        until;
+    enum personal_data_request_type    request_type;
+    enum personal_data_request_outcome outcome;
+    bool                               has_ground;
+};
+enum event_refusal consent_handle_event(struct customer_consents *c, const struct consent_event *e,
+                                        struct consent_effects *effects);
+/* Appends an effect for each use of data that withdrawing this consent would stop. */
+void consent_add_withdrawal_effects(const struct customer_consents *c, enum agreement a,
+                                    struct consent_effects *effects);

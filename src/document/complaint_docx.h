@@ -1,8 +1,0 @@
-/* Writes a suit's complaint as an editable Word document, from the same rows as its PDF
- * (document/paper_form_layout.c). */
-#pragma once
-#include "document/docx.h"
-#include "litigation/court_document.h"
-
-/* Appends the .docx file to `out`. `p` must be a PAPER_COMPLAINT. */
-enum gz_err complaint_docx(const struct paper *p, struct buf *out);

@@ -1,0 +1,11 @@
+/* Locates the rows of an identity card whose pale labels were lost in photocopying. The identity
+ * number usually survives and contains the birth date. That date is printed above the number,
+ * between the sex row and the address (GA 448), which gives the position of the other rows. */
+#pragma once
+#include "document/recognition/editable_page_text.h"
+
+/* Returns true if the lines are arranged as on the front of an identity card, ignoring labels. */
+bool        id_card_rows_match_layout(const struct page_ocr_text *t);
+/* If the OCR lines in `draft` are arranged as on the front of an identity card, gives each row its
+ * label and removes what is left of the misread label. */
+enum gz_err id_card_rows_restore_labels(struct page_ocr_text *draft);

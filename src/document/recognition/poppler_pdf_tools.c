@@ -1,0 +1,245 @@
+#include "document/recognition/poppler_pdf_tools.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <leptonica/allheaders.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/content_type.h"
+#include "host/file.h"
+#include "host/host.h"
+
+enum {
+    FILE_FD = 3, /* The descriptor on which the child receives the PDF. */
+    NOT_FOUND = 127,
+    PICTURE_HEAD_MAX = 64,
+    JPEG_BYTES_MAX = 4 * 1024 * 1024,
+    TEXT_BYTES_MAX = 16 * 1024 * 1024,
+    INFO_BYTES_MAX = 64 * 1024,
+    COMPLAINTS_MAX = 64 * 1024, /* Bytes of the tool's stderr to read: the capacity of a pipe. */
+    PIECE = 64 * 1024
+};
+
+struct tool_limits {
+    rlim_t  cpu_s, memory;
+    /* The limit on elapsed time is generous, since a busy machine gives the tool little CPU. */
+    int64_t wait_s;
+};
+static const struct tool_limits for_jobs = {60, (rlim_t)1024 * 1024 * 1024, 600};
+static const struct tool_limits for_requests = {10, PDF_QUICK_MEMORY_MAX, 45};
+
+struct tool_command {
+    const char *const        *arguments;
+    const struct tool_limits *limits;
+    size_t                    output_max;
+};
+
+/* --- Running a Poppler tool in a child process ------------------------------------------------ */
+
+/* Runs in the forked child: sets the limits and descriptors, then executes the tool. */
+static void exec_tool(const struct tool_command *o, int pdf_fd, int stdout_fd, int stderr_fd,
+                      pid_t parent)
+{
+    char *const        *arguments = (char *const *)(uintptr_t)o->arguments;
+    /* Exceeding the soft CPU limit raises SIGXCPU, which identifies the cause of the tool's
+     * death. */
+    const struct rlimit seconds = {o->limits->cpu_s, o->limits->cpu_s + 1};
+    const struct rlimit memory = {o->limits->memory, o->limits->memory};
+    const struct rlimit nothing = {0, 0};
+    const int           none = open("/dev/null", O_RDWR);
+    (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
+    (void)prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
+    if (getppid() != parent) _exit(NOT_FOUND); /* The parent has already exited. */
+    (void)setrlimit(RLIMIT_CPU, &seconds);
+    (void)setrlimit(RLIMIT_AS, &memory);
+    (void)setrlimit(RLIMIT_FSIZE, &nothing);
+    /* After a font is installed, the tool tries to rewrite the font cache. Let that write fail at
+     * the file size limit without killing the tool. */
+    (void)signal(SIGXFSZ, SIG_IGN);
+    (void)setrlimit(RLIMIT_CORE, &nothing);
+    (void)dup2(none, STDIN_FILENO);
+    (void)dup2(stdout_fd, STDOUT_FILENO);
+    (void)dup2(stderr_fd, STDERR_FILENO);
+    if (pdf_fd == FILE_FD) (void)fcntl(pdf_fd, F_SETFD, 0); /* Clear FD_CLOEXEC. */
+    else (void)dup2(pdf_fd, FILE_FD);
+    execvp(arguments[0], arguments);
+    _exit(NOT_FOUND);
+}
+
+/* Reads the tool's output to its end. Returns GZ_LIMIT if there is too much, or GZ_BUSY on
+ * timeout. */
+static enum gz_err read_tool_output(int fd, const struct tool_command *o, struct buf *out)
+{
+    const int64_t until = clock_monotonic_ms() + o->limits->wait_s * 1000;
+    for (;;) {
+        struct pollfd p = {.fd = fd, .events = POLLIN};
+        const int64_t left = until - clock_monotonic_ms();
+        if (out->n > o->output_max) return GZ_LIMIT;
+        if (left <= 0) return GZ_BUSY;
+        if (poll(&p, 1, (int)left) <= 0) continue;
+        TRY(buf_reserve(out, PIECE));
+        const ssize_t n = read(fd, out->p + out->n, PIECE);
+        if (n < 0 && errno == EINTR) continue;
+        if (n < 0) return GZ_IO;
+        if (n == 0) return GZ_OK;
+        out->n += (size_t)n;
+    }
+}
+
+static enum gz_err reap_tool_process(pid_t pid, enum gz_err earlier_error)
+{
+    int status = 0;
+    if (earlier_error != GZ_OK) (void)kill(pid, SIGKILL);
+    while (waitpid(pid, &status, 0) < 0) {
+        if (errno != EINTR) return GZ_IO;
+    }
+    TRY(earlier_error);
+    if (WIFEXITED(status) && WEXITSTATUS(status) == NOT_FOUND) return GZ_IO;
+    if (WIFSIGNALED(status) && WTERMSIG(status) == SIGXCPU) return GZ_LIMIT;
+    /* SIGKILL is taken to come from the kernel's out-of-memory killer. */
+    if (WIFSIGNALED(status) && WTERMSIG(status) == SIGKILL) return GZ_MEMORY;
+    return WIFEXITED(status) && WEXITSTATUS(status) == 0 ? GZ_OK : GZ_MALFORMED;
+}
+
+/* Returns GZ_IO if the tool's stderr reports that poppler-data is missing. The tool then omits all
+ * Chinese text in fonts that are not embedded, but still exits with status 0. A PDF cannot forge
+ * this message, because the tool escapes line breaks in text that it quotes. */
+static enum gz_err check_for_missing_poppler_data(int stderr_fd)
+{
+    static const char *const   collections[] = {"GB1", "CNS1", "Japan1", "Korea1"};
+    DEFER(buf_fini) struct buf stderr_text = {0};
+    TRY(buf_add_byte(&stderr_text, '\n'));
+    TRY(buf_reserve(&stderr_text, COMPLAINTS_MAX));
+    const ssize_t n = read(stderr_fd, stderr_text.p + stderr_text.n, COMPLAINTS_MAX);
+    for (size_t i = 0; n > 0 && i < COUNT_OF(collections); i++) {
+        char line[80];
+        (void)snprintf(line, sizeof line,
+                       "\nSyntax Error: Missing language pack for 'Adobe-%s' mapping\n",
+                       collections[i]);
+        if (memmem(stderr_text.p, stderr_text.n + (size_t)n, line, strlen(line)) != NULL)
+            return GZ_IO;
+    }
+    return GZ_OK;
+}
+
+static enum gz_err tool_spawn_and_wait(struct bytes file, const struct tool_command *o,
+                                       struct buf *out)
+{
+    DEFER(file_close) int from = -1, to = -1, content = memfd_create("paper", MFD_CLOEXEC);
+    DEFER(file_close) int heard = -1, complaints = -1;
+    int                   ends[2];
+    const pid_t           parent = getpid();
+    if (content < 0 || pipe2(ends, O_CLOEXEC) != 0) return GZ_IO;
+    from = ends[0], to = ends[1];
+    /* The stderr pipe is read only after the tool exits. It is non-blocking, so excess output is
+     * lost instead of stalling the tool. */
+    if (pipe2(ends, O_CLOEXEC | O_NONBLOCK) != 0) return GZ_IO;
+    heard = ends[0], complaints = ends[1];
+    /* Drop leading junk: Poppler searches less far for the header than browsers do. */
+    file = content_skip_to_pdf_header(file);
+    TRY(file_write_all(content, file.p, file.n, 0));
+    const pid_t pid = fork();
+    if (pid == 0) exec_tool(o, content, to, complaints, parent);
+    if (pid < 0) return errno == ENOMEM ? GZ_MEMORY : GZ_IO;
+    file_close(&to);
+    TRY(reap_tool_process(pid, read_tool_output(from, o, out)));
+    return check_for_missing_poppler_data(heard);
+}
+
+static enum gz_err run_pdf_tool(struct bytes file, const char *const *arguments, size_t max,
+                                struct buf *out)
+{
+    return tool_spawn_and_wait(file, &(struct tool_command){arguments, &for_jobs, max}, out);
+}
+
+/* --- Running Poppler's tools to count pages, render them and extract text --------------------- */
+
+static enum gz_err count_pdf_pages(struct bytes file, const struct tool_limits *limits, unsigned *n)
+{
+    static const char *const   arguments[] = {"pdfinfo", "/dev/fd/3", NULL};
+    static const char          head[] = "\nPages:";
+    DEFER(buf_fini) struct buf out = {0};
+    TRY(tool_spawn_and_wait(file, &(struct tool_command){arguments, limits, INFO_BYTES_MAX}, &out));
+    TRY(buf_add_byte(&out, 0));
+    const char *at = strstr((const char *)out.p, head);
+    const long  pages = at == NULL ? 0 : strtol(at + strlen(head), NULL, 10);
+    if (pages < 1 || pages > INT32_MAX) return GZ_MALFORMED;
+    /* The page count that pdfinfo prints is only what the PDF claims. So also check the page size:
+     * pdfinfo reports a width of 0 if even the first page is missing. */
+    at = strstr(at, "\nPage size:");
+    if (at != NULL && strtol(strchr(at, ':') + 1, NULL, 10) == 0) return GZ_MALFORMED;
+    *n = (unsigned)pages;
+    return GZ_OK;
+}
+
+enum gz_err pdf_tool_count_pages(struct bytes file, unsigned *n)
+{
+    return count_pdf_pages(file, &for_jobs, n);
+}
+
+enum gz_err pdf_tool_count_pages_low_limits(struct bytes file, unsigned *n)
+{
+    return count_pdf_pages(file, &for_requests, n);
+}
+
+enum gz_err pdf_tool_render_jpeg_low_limits(struct bytes file, unsigned page, struct buf *jpeg)
+{
+    char number[16], pixels[16];
+    (void)snprintf(number, sizeof number, "%u", page + 1);
+    (void)snprintf(pixels, sizeof pixels, "%d", PDF_LONG_SIDE);
+    const char *const arguments[] = {"pdftoppm", "-f",        number, "-l",
+                                     number,     "-scale-to", pixels, "-cropbox",
+                                     "-jpeg",    "/dev/fd/3", NULL};
+    TRY(tool_spawn_and_wait(file, &(struct tool_command){arguments, &for_requests, JPEG_BYTES_MAX},
+                            jpeg));
+    return jpeg->n == 0 ? GZ_MALFORMED : GZ_OK;
+}
+
+enum gz_err pdf_tool_render_page(struct bytes file, unsigned page, struct picture *out)
+{
+    return pdf_tool_render_at_size(file, page, PDF_LONG_SIDE, out);
+}
+
+enum gz_err pdf_tool_render_at_size(struct bytes file, unsigned page, unsigned side,
+                                    struct picture *out)
+{
+    DEFER(buf_fini) struct buf ppm = {0};
+    char                       number[16], pixels[16];
+    (void)snprintf(number, sizeof number, "%u", page + 1);
+    (void)snprintf(pixels, sizeof pixels, "%u", side);
+    TRY(run_pdf_tool(file,
+                     (const char *const[]){"pdftoppm", "-f", number, "-l", number, "-scale-to",
+                                           pixels, "/dev/fd/3", NULL},
+                     (size_t)3 * side * (side + 1) + PICTURE_HEAD_MAX, &ppm));
+    errno = 0;
+    PIX *pix = pixReadMemPnm(ppm.p, ppm.n);
+    return pix == NULL && errno == ENOMEM ? GZ_MEMORY : picture_replace_image(out, pix);
+}
+
+enum gz_err pdf_tool_extract_plain_text(struct bytes file, struct buf *out)
+{
+    return run_pdf_tool(
+        file, (const char *const[]){"pdftotext", "-raw", "-enc", "UTF-8", "/dev/fd/3", "-", NULL},
+        TEXT_BYTES_MAX, out);
+}
+
+enum gz_err pdf_tool_extract_page_lines(struct bytes file, unsigned page, const struct picture *p,
+                                        struct page_ocr_text *out)
+{
+    DEFER(buf_fini) struct buf xhtml = {0};
+    char                       number[16];
+    (void)snprintf(number, sizeof number, "%u", page + 1);
+    TRY(run_pdf_tool(file,
+                     (const char *const[]){"pdftotext", "-f", number, "-l", number, "-bbox-layout",
+                                           "/dev/fd/3", "-", NULL},
+                     TEXT_BYTES_MAX, &xhtml));
+    return pdf_text_decode(buf_bytes(&xhtml), p, out);
+}

@@ -1,0 +1,15 @@
+/* Fades red seals before OCR. A seal hides the print under it, and its own text mixes with that
+ * print. In the red channel, a seal is nearly as bright as the background. */
+#pragma once
+#include "document/recognition/page_picture.h"
+
+enum {
+    /* The most seal-sized red areas to examine; each costs a pass over its pixels. */
+    SEALS_MAX = 32,
+    SEAL_COPY_PIXELS_MAX = 16 * 1000 * 1000,
+};
+
+/* Fades seals that are round or oval, or that cover print. Other red is kept, since some forms are
+ * printed in red. *unfaded receives the original page, unless nothing was faded or the page exceeds
+ * SEAL_COPY_PIXELS_MAX. Fails only with GZ_MEMORY. */
+enum gz_err red_seals_fade(struct picture *p, struct picture *unfaded);

@@ -1,0 +1,46 @@
+/* Compares the OCR text of a scanned page with the text that was printed on that page. OCR reorders
+ * table cells and misreads some characters, so line order, punctuation and single wrong characters
+ * are ignored. Numbers must match digit for digit. Pure. */
+#pragma once
+#include "base/buf.h"
+
+enum {
+    SHEET_SAME = 1000000, /* The similarity score of identical texts. */
+    /* Two texts with a similarity score below this value count as different pages. */
+    SHEET_ALIKE = 500000,
+    /* If this many consecutive printed characters are missing from the scan, the texts differ. */
+    SHEET_LOST_MIN = 2,
+    /* If the scan has this many extra characters, the texts differ. A handwritten signature adds
+     * fewer. */
+    SHEET_ADDED_MIN = 8,
+    SHEET_WRITTEN_MIN = 6, /* A scanned page with fewer characters than this counts as blank. */
+};
+
+/* A page's text, normalised for comparing a scan with a printout. The buffers hold Unicode code
+ * points. {0} is an empty text. */
+struct comparable_text {
+    struct buf with_markers;    /* The text, with markers for line ends and omitted characters. */
+    struct buf without_markers; /* The text without markers for line ends or omissions. */
+    struct buf character_pairs; /* The pairs of adjacent characters within lines, sorted. */
+    /* The character pairs that are new since the document's previous version. */
+    struct buf changed_pairs;
+};
+void comparable_text_fini(
+    struct comparable_text *t); /* Wipes and frees the text. Use with DEFER. */
+/* Prepares LF-separated `lines` for comparison. Returns GZ_MALFORMED for invalid UTF-8. */
+enum gz_err comparable_text_prepare(struct bytes lines, struct comparable_text *out);
+bool        comparable_text_is_blank(const struct comparable_text *t);
+/* Records how a printed page differs from the text of all pages of the document's previous version.
+ * A scan must then show the changed text exactly, so that a printout of the old version is not
+ * accepted. */
+enum gz_err comparable_text_mark_changes(struct comparable_text       *printed,
+                                         const struct comparable_text *previous_version);
+/* Returns the share of character pairs that both texts have, from 0 to SHEET_SAME. */
+unsigned    comparable_text_similarity(const struct comparable_text *a,
+                                       const struct comparable_text *b);
+/* Compares a page's printed text with `n` OCR results for its scan. Text counts as missing only if
+ * all results lack it, and as added only if every result has some extra text. On GZ_MISMATCH, a
+ * Chinese description of the first difference is appended to `difference`. */
+enum gz_err scan_compare_with_printed_text(const struct comparable_text *printed,
+                                           const struct comparable_text *ocr_texts, size_t n,
+                                           struct buf *difference);

@@ -1,0 +1,319 @@
+#include "intake/column_mapping_guess.h"
+
+#include <stdlib.h>
+
+#include "compliance/tripwire.h"
+#include "intake/header_text.h"
+#include "intake/kind_file.h"
+#include "intake/column_header_score.h"
+#include "litigation/loan_chain.h"
+
+enum {
+    /* A guess loses this many points for each required field that has no column. */
+    LACKING_WEIGHT = 60,
+    /* Two record kinds fit a sample about equally if their scores differ by less than this. */
+    NEAR_WEIGHT = 50,
+};
+
+struct column_guess_context {
+    const struct sample  *sample;
+    struct time           now;
+    struct mapping_guess *guess;
+};
+
+static size_t find_column_of_field(const struct mapping_guess *g, const struct kind_field *f,
+                                   bool is_time_of_day)
+{
+    size_t i = 0;
+    while (i < GUESS_NONE &&
+           (g->columns[i].field != f || g->columns[i].is_time_of_day != is_time_of_day))
+        i++;
+    return i;
+}
+
+size_t guess_lookup_field_column(const struct mapping_guess *g, const struct kind_field *f)
+{
+    return find_column_of_field(g, f, false);
+}
+
+size_t guess_lookup_time_of_day_column(const struct mapping_guess *g, const struct kind_field *f)
+{
+    return find_column_of_field(g, f, true);
+}
+
+/* Returns the date-only field that a record of kind `k` may have instead of the time field `f`, or
+ * NULL if there is none. */
+static const struct kind_field *find_date_only_alternative(const struct kind       *k,
+                                                           const struct kind_field *f)
+{
+    const size_t day = kind_day_field(k, (size_t)(f - k->fields));
+    return day < k->fields_n ? &k->fields[day] : NULL;
+}
+
+bool guess_has_column_for_field(const struct mapping_guess *g, const struct kind_field *f)
+{
+    const struct kind_field *day = find_date_only_alternative(g->kind, f);
+    return guess_lookup_field_column(g, f) != GUESS_NONE ||
+           (day != NULL && guess_lookup_field_column(g, day) != GUESS_NONE);
+}
+
+bool guess_is_column_unassigned(const struct sample *s, const struct mapping_guess *g,
+                                size_t column)
+{
+    const struct bytes header = s->headers[column];
+    return !guess_is_row_id_column(g, column) && g->columns[column].field == NULL && header.n > 0 &&
+           tripwire_name(header) == TRIPWIRE_NONE && !header_text_counts_rows(header);
+}
+
+static bool is_unassigned_column(const struct column_guess_context *t, size_t column)
+{
+    return guess_is_column_unassigned(t->sample, t->guess, column);
+}
+
+/* Returns true if no column is assigned to the field yet and one should be. The date-only field
+ * `occurred_on` is excluded: it is assigned later, if the column chosen for the timestamp
+ * `occurred_at` turns out to hold only dates. */
+static bool field_needs_column(const struct mapping_guess *g, const struct kind_field *f)
+{
+    return !f->derived && guess_lookup_field_column(g, f) == GUESS_NONE &&
+           !bytes_eq(f->name, BYTES_LIT("occurred_on"));
+}
+
+/* --- assigning columns to fields by their headers --------------------------------------------- */
+
+static enum gz_err test_column_fit_leniently(const struct column_guess_context *t, size_t column,
+                                             const struct kind_field *f,
+                                             struct column_field_fit *out)
+{
+    return column_fit_test_against_field(
+        t->sample, column, f, (struct column_fit_options){.now = t->now, .is_spreadsheet = true},
+        out);
+}
+
+struct column_field_match {
+    unsigned score;
+    size_t   column, field;
+};
+
+static int compare_column_matches(const void *one, const void *other)
+{
+    const struct column_field_match *a = one, *b = other;
+    if (a->score != b->score) return a->score > b->score ? -1 : 1;
+    if (a->field != b->field) return a->field < b->field ? -1 : 1;
+    return a->column < b->column ? -1 : a->column > b->column;
+}
+
+static enum gz_err list_column_field_matches(const struct column_guess_context *t, struct buf *out)
+{
+    const struct kind *k = t->guess->kind;
+    for (size_t column = 0; column < t->sample->columns_n; column++)
+        for (size_t field = 0; field < k->fields_n && is_unassigned_column(t, column); field++) {
+            const struct column_field_match p = {
+                header_score_for_field(k, &k->fields[field], t->sample->headers[column]), column,
+                field};
+            if (p.score > NAME_NONE)
+                TRY(buf_add(out, (struct bytes){(const uint8_t *)&p, sizeof p}));
+        }
+    return GZ_OK;
+}
+
+/* Assigns columns to fields by header, best score first. A partial match is weak evidence: 应还本金
+ * (principal due) is not the principal repaid. So a partial match is used only for required fields,
+ * and only if the values fit. */
+static enum gz_err assign_columns_by_header(const struct column_guess_context *t)
+{
+    DEFER(buf_fini) struct buf list = {0};
+    TRY(list_column_field_matches(t, &list));
+    struct column_field_match *all = (void *)list.p;
+    const size_t               n = list.n / sizeof *all;
+    if (n > 0) qsort(all, n, sizeof *all, compare_column_matches);
+    for (size_t i = 0; i < n; i++) {
+        const struct kind_field *f = &t->guess->kind->fields[all[i].field];
+        struct column_field_fit  fit = {0};
+        if (!is_unassigned_column(t, all[i].column) || !field_needs_column(t->guess, f)) continue;
+        if (all[i].score < NAME_PINYIN_INITIALS && !f->required) continue;
+        if (all[i].score < NAME_SYNONYM) TRY(test_column_fit_leniently(t, all[i].column, f, &fit));
+        if (column_fit_is_good(&fit) || fit.ambiguity == FIT_UNKNOWN_CODES)
+            t->guess->columns[all[i].column] =
+                (struct guessed_column){.field = f, .score = all[i].score};
+    }
+    return GZ_OK;
+}
+
+/* --- assigning columns to fields by their values ---------------------------------------------- */
+
+/* Returns true for field types whose values are distinctive enough to identify a column. */
+static bool field_type_is_distinctive(const struct kind_field *f)
+{
+    return f->type == FIELD_ID_NUMBER || f->type == FIELD_CREDIT_CODE || f->type == FIELD_PHONE ||
+           f->type == FIELD_FILE || f->type == FIELD_ENUM || f->type == FIELD_TIME;
+}
+
+static enum gz_err assign_first_fitting_column(const struct column_guess_context *t,
+                                               const struct kind_field           *f)
+{
+    for (size_t column = 0; column < t->sample->columns_n && field_needs_column(t->guess, f);
+         column++) {
+        struct column_field_fit fit = {0};
+        if (is_unassigned_column(t, column)) TRY(test_column_fit_leniently(t, column, f, &fit));
+        if (fit.valid_cells > 0 && 10 * fit.valid_cells >= 9 * fit.filled_cells)
+            t->guess->columns[column].field = f;
+    }
+    return GZ_OK;
+}
+
+/* Assigns columns to the required fields that still have none, judging by the columns' values.
+ * Normally only easily recognised types, such as phone numbers, are assigned this way. In a file
+ * without headers, dates, amounts and other types are assigned too, in column order. Text fields
+ * come last, because any cell is valid text. */
+static enum gz_err assign_columns_by_values(const struct column_guess_context *t)
+{
+    static const enum field_type order[] = {FIELD_DATE, FIELD_ACCOUNT, FIELD_MONEY, FIELD_RATE,
+                                            FIELD_TEXT};
+    const struct kind           *k = t->guess->kind;
+    for (const struct kind_field *f = k->fields; f < k->fields + k->fields_n; f++)
+        if (f->required && field_type_is_distinctive(f)) TRY(assign_first_fitting_column(t, f));
+    for (size_t i = 0; i < COUNT_OF(order) && !t->sample->has_header; i++)
+        for (const struct kind_field *f = k->fields; f < k->fields + k->fields_n; f++)
+            if (f->required && f->type == order[i]) TRY(assign_first_fitting_column(t, f));
+    return GZ_OK;
+}
+
+/* --- pairing date columns with time-of-day columns -------------------------------------------- */
+
+static enum gz_err holds_times_of_day(const struct column_guess_context *t, size_t column,
+                                      bool *out)
+{
+    struct column_field_fit fit;
+    TRY(column_fit_test_as_time_of_day(t->sample, column, &fit));
+    *out = fit.filled_cells > 0 && column_fit_is_good(&fit);
+    return GZ_OK;
+}
+
+/* Looks for an unassigned column with the other half of a field's timestamp: the time of day for a
+ * date column, or the date for a time column. The two headers must match each other, or both name
+ * the field, because another event's time of day would produce a false timestamp. */
+static enum gz_err pair_date_and_time_columns(const struct column_guess_context *t, size_t column,
+                                              bool is_date_column)
+{
+    struct guessed_column *own = &t->guess->columns[column];
+    size_t                 best = GUESS_NONE;
+    bool                   is_matched = false;
+    for (size_t i = 0; i < t->sample->columns_n && !is_matched; i++) {
+        const struct bytes a = t->sample->headers[column], b = t->sample->headers[i];
+        const bool         matches = is_date_column ? headers_are_time_and_date_pair(b, a)
+                                                    : headers_are_time_and_date_pair(a, b);
+        bool               fits = false;
+        if (is_unassigned_column(t, i) &&
+            (matches || header_score_for_field(t->guess->kind, own->field, b) >= NAME_SYNONYM))
+            TRY(is_date_column ? holds_times_of_day(t, i, &fits)
+                               : column_holds_only_dates(t->sample, i, t->now, &fits));
+        if (!fits) continue;
+        best = i;
+        is_matched = matches;
+    }
+    if (best == GUESS_NONE) return GZ_OK;
+    t->guess->columns[best] =
+        (struct guessed_column){.field = own->field,
+                                .score = is_matched ? own->score : NAME_PARTIAL,
+                                .is_time_of_day = is_date_column};
+    own->is_time_of_day = !is_date_column;
+    return GZ_OK;
+}
+
+/* Handles a time field whose date and time of day are in two columns, or whose source has only the
+ * date. */
+static enum gz_err resolve_date_and_time_columns(const struct column_guess_context *t,
+                                                 const struct kind_field           *f)
+{
+    const size_t column = guess_lookup_field_column(t->guess, f);
+    bool         is_day = false, is_clock = false;
+    if (f->type != FIELD_TIME || column == GUESS_NONE) return GZ_OK;
+    TRY(column_holds_only_dates(t->sample, column, t->now, &is_day));
+    TRY(holds_times_of_day(t, column, &is_clock));
+    if (is_day || is_clock) TRY(pair_date_and_time_columns(t, column, is_day));
+    const struct kind_field *day = find_date_only_alternative(t->guess->kind, f);
+    if (is_day && day != NULL && guess_lookup_time_of_day_column(t->guess, f) == GUESS_NONE)
+        t->guess->columns[column].field = day;
+    return GZ_OK;
+}
+
+/* --- finding other columns that could hold the same field ------------------------------------- */
+
+/* Field `f` is assigned to `column`. Returns true if the header of `other_column` could mean that
+ * field too. For an amount or date, it is enough that only `other_column` is headed as an actual
+ * value, such as "actually repaid". */
+static bool other_header_matches_field(const struct column_guess_context *t, size_t column,
+                                       size_t other_column, const struct kind_field *f)
+{
+    const struct bytes header = t->sample->headers[other_column];
+    const bool         may_be_due =
+        f->type == FIELD_MONEY || f->type == FIELD_TIME || f->type == FIELD_DATE;
+    return header_score_for_field(t->guess->kind, f, header) > NAME_NONE ||
+           (may_be_due && header_means_actual_not_planned(header) &&
+            !header_means_actual_not_planned(t->sample->headers[column]));
+}
+
+static enum gz_err find_alternative_field_column(const struct column_guess_context *t,
+                                                 const struct kind_field           *f)
+{
+    const struct kind_field *day = find_date_only_alternative(t->guess->kind, f);
+    size_t                   column = guess_lookup_field_column(t->guess, f);
+    if (column == GUESS_NONE && day != NULL) column = guess_lookup_field_column(t->guess, day);
+    if (column == GUESS_NONE) return GZ_OK;
+    struct guessed_column *own = &t->guess->columns[column];
+    for (size_t i = 0; i < t->sample->columns_n && !own->has_alternative; i++) {
+        struct column_field_fit fit;
+        if (!is_unassigned_column(t, i) || !other_header_matches_field(t, column, i, f)) continue;
+        TRY(test_column_fit_leniently(t, i, f, &fit));
+        own->has_alternative = column_fit_is_good(&fit) || fit.ambiguity == FIT_UNKNOWN_CODES;
+        own->alternative_column = i;
+    }
+    return GZ_OK;
+}
+
+/* --- guessing all columns and the record type ------------------------------------------------- */
+
+static long score_mapping_guess(const struct mapping_guess *g)
+{
+    long weight = 0;
+    for (const struct kind_field *f = g->kind->fields; f < g->kind->fields + g->kind->fields_n;
+         f++) {
+        const size_t column = guess_lookup_field_column(g, f);
+        if (column != GUESS_NONE) weight += g->columns[column].score;
+        else if (f->required) weight -= LACKING_WEIGHT;
+    }
+    return weight;
+}
+
+enum gz_err guess_fields_of_columns(const struct sample *s, const struct kind *k, struct time now,
+                                    struct mapping_guess *out)
+{
+    const struct column_guess_context t = {s, now, out};
+    *out = (struct mapping_guess){.kind = k};
+    TRY(guess_row_id_column_by_header(s, now, out));
+    if (s->has_header) TRY(assign_columns_by_header(&t));
+    TRY(assign_columns_by_values(&t));
+    out->weight = score_mapping_guess(out);
+    for (size_t i = 0; i < k->fields_n; i++) TRY(resolve_date_and_time_columns(&t, &k->fields[i]));
+    for (size_t i = 0; i < k->fields_n; i++) TRY(find_alternative_field_column(&t, &k->fields[i]));
+    return guess_fallback_row_id_columns(s, now, out);
+}
+
+enum gz_err guess_record_kind(const struct sample *s, const struct catalog *c, struct time now,
+                              struct mapping_guess *out, const struct kind **runner_up)
+{
+    struct mapping_guess other, next = {0};
+    *out = next;
+    for (size_t i = 0; i < catalog_count_kinds(c) && s->has_header; i++) {
+        const struct kind *kind = catalog_kind_at(c, i);
+        /* Skip the record type of completeness markers, which count a loan's records. Only this
+         * program writes them, so no imported file may contain them. */
+        if (bytes_eq(kind->name, BYTES_LIT(LOAN_TALLY_KIND))) continue;
+        TRY(guess_fields_of_columns(s, kind, now, &other));
+        if (other.weight > next.weight) next = other.weight > out->weight ? *out : other;
+        if (other.weight > out->weight) *out = other;
+    }
+    *runner_up = out->weight - next.weight < NEAR_WEIGHT ? next.kind : NULL;
+    return out->weight > NAME_EXACT ? GZ_OK : GZ_MISSING;
+}

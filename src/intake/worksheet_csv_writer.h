@@ -1,0 +1,45 @@
+/* Converts a worksheet's rows to CSV (RFC 4180, UTF-8), one line per row, and finds the header row
+ * among them. The caller supplies each cell as its displayed text. */
+#pragma once
+#include "intake/sheet_number_formatting.h"
+#include "intake/workbook.h"
+
+/* How much of the expected table a sheet contains: no header, only the row ID column's header, a
+ * header row, or a header row and data. The first sheet with the highest value is imported. */
+enum expected_table_match { SHEET_NO_HEADER, SHEET_EVENT_HEADER, SHEET_HEADER, SHEET_ROWS };
+
+struct worksheet_csv_writer {
+    struct workbook_read_options options;
+    struct buf                  *csv;
+    enum expected_table_match    match;
+    enum cell_defect defect; /* The error that rejects the workbook if this sheet is chosen. */
+    /* The number of rows written, and the header's column count (0 until the header is found). */
+    size_t           rows_written, columns;
+    size_t           header_line; /* The header's line number. */
+    /* A title states a unit for the amounts, such as 万元 (10,000 yuan). */
+    bool             has_unit;
+    /* The index of the column that the caller wants omitted from the CSV; WORKBOOK_COLUMNS_MAX if
+     * there is none. */
+    size_t           omitted_column;
+    enum sheet_number_conversion
+               conversions[WORKBOOK_COLUMNS_MAX]; /* How to convert each column's numbers. */
+    size_t     cells_n;                           /* The cell count of the current row. */
+    struct buf cells[WORKBOOK_COLUMNS_MAX];
+};
+/* Starts a new sheet, whose rows are appended to the caller's `csv`. The read options in `r` are
+ * kept. */
+void worksheet_csv_begin_sheet(struct worksheet_csv_writer *r, struct buf *csv);
+/* Returns how to convert a number to text in the cell at `cell_reference`, a reference such as
+ * "AB12". */
+enum sheet_number_conversion worksheet_csv_cell_conversion(const struct worksheet_csv_writer *r,
+                                                           const char *cell_reference);
+/* Adds a cell at `cell_reference`, such as "AB12". An empty `cell_reference` means the next column.
+ */
+enum gz_err worksheet_csv_add_cell(struct worksheet_csv_writer *r, const char *cell_reference,
+                                   struct bytes text);
+/* Ends the current row. Returns GZ_LIMIT if the CSV exceeds WORKBOOK_CSV_MAX. */
+enum gz_err worksheet_csv_end_row(struct worksheet_csv_writer *r);
+/* Checks a range of merged cells, such as "A5:B7", and marks the sheet for rejection if the range
+ * spans data rows. Call it after all rows. */
+void        worksheet_csv_check_merged_cells(struct worksheet_csv_writer *r, const char *range);
+void        worksheet_csv_fini(struct worksheet_csv_writer *r); /* Wipes and frees the cells. */

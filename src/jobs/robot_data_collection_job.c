@@ -1,0 +1,70 @@
+#include "jobs/robot_jobs.h"
+
+#include "app/litigation/lists/loan_and_suit_overviews.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+
+enum { LOANS_MAX = 200, PAUSE_MS = 100, POLL_MS = 10 * 60 * 1000, AGAIN_MS = 60 * 1000 };
+
+static const struct account the_bank = {0};
+
+struct loans_lacking_robot_data {
+    const struct robot_task_context *task_context;
+    json_t                          *contract_numbers;
+};
+
+static enum gz_err add_loan_contract_number(void *ctx, const struct cached_list_entry *o)
+{
+    const struct loans_lacking_robot_data *l = ctx;
+    DEFER(json_unref) json_t              *row = NULL;
+    const enum gz_err                      e =
+        overview_decrypt(l->task_context->bank, l->task_context->db, o, &row, NULL);
+    if (e == GZ_ERASED) return GZ_OK;
+    TRY(e);
+    json_t *no = json_object_get(row, "contract_no");
+    return !json_is_string(no) || json_array_append(l->contract_numbers, no) == 0 ? GZ_OK
+                                                                                  : GZ_MEMORY;
+}
+
+/* Orders RPA robots to collect the data for a suit on each overdue loan for which they have not
+ * done so yet. *loans_requested receives the number of loans. */
+static enum gz_err request_robot_data_collection(const struct robot_collect_job_options *o,
+                                                 json_int_t *loans_requested)
+{
+    DEFER(json_unref) json_t       *contracts = json_array(), *answer = NULL;
+    struct loans_lacking_robot_data l = {&o->office, contracts};
+    TRY(list_cache_visit_loans_without_rpa_data(o->office.db, LOANS_MAX, add_loan_contract_number,
+                                                &l));
+    const struct data_collection_request wish = {contracts, o->from};
+    TRY(robot_queue_data_collection(&o->office, &the_bank, &wish, clock_now(), &answer));
+    *loans_requested = json_member_int(answer, "asked");
+    return GZ_OK;
+}
+
+static int64_t request_data_for_overdue_loans(struct job *job)
+{
+    json_int_t        asked = 0;
+    const enum gz_err e = request_robot_data_collection(job->options, &asked);
+    if (e == GZ_OK) return asked > 0 ? PAUSE_MS : POLL_MS;
+    if (e != GZ_BUSY)
+        log_line(LOG_ERROR, "robot", "nothing is collected by itself: %s", err_name(e));
+    return AGAIN_MS;
+}
+
+static enum gz_err prepare_data_collection_job(struct job *job)
+{
+    struct robot_collect_job_options *o = job->options;
+    DEFER(json_unref) json_t         *none = json_array(), *answer = NULL;
+    o->office.db = job->db;
+    /* Validates the configured start time by making a request without loans, which starts no
+     * robot. */
+    const struct data_collection_request wish = {none, o->from};
+    return robot_queue_data_collection(&o->office, &the_bank, &wish, clock_now(), &answer);
+}
+
+const struct job_kind robot_collect_job = {
+    .run_once = request_data_for_overdue_loans,
+    .options_size = sizeof(struct robot_collect_job_options),
+    .prepare = prepare_data_collection_job,
+};

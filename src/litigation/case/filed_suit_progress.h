@@ -1,0 +1,55 @@
+/* Derives a filed suit's progress from its filings alone, and from that progress the field `stage`
+ * of API responses. Pure. */
+#pragma once
+#include <stdbool.h>
+
+#include "litigation/case/case_status.h"
+#include "litigation/filing_state_machine.h"
+
+struct filed_suit_stage_input {
+    enum filing_state       filing; /* state of the latest filing: the suit or a supplement */
+    bool                    is_supplement; /* the latest filing is a supplement */
+    /* the suit's state at the court; 0: not reported yet, or unknown to this version */
+    enum court_filing_state court_state;
+    bool                    is_fee_unpaid, is_dismissed;
+};
+/* The progress of a suit, judged only by its filings' status at the court. The stage is STAGE_READY
+ * until the latest filing reaches the court. That status shows no trial steps, so an accepted suit
+ * stays at STAGE_SERVICE and a concluded one at STAGE_UNRECORDED. determine_suit_stage.h derives a
+ * more exact stage from the loan's history. */
+struct filed_suit_progress {
+    enum filing_state filing_state; /* state of the latest filing; 0: the suit was never filed */
+    enum suit_stage   stage;
+};
+struct filed_suit_progress filed_suit_progress_of(const struct filed_suit_stage_input *f);
+/* Whether the suit was concluded, withdrawn or rejected. */
+bool                       filed_suit_is_over(struct filed_suit_progress p);
+/* Whether the latest filing is waiting to be sent or waiting for the court's response. */
+bool                       filed_suit_is_being_sent(struct filed_suit_progress p);
+/* Whether the bank must send the court more documents: the court has asked for missing material, or
+ * has rejected the latest filing. */
+bool                       filed_suit_needs_documents(struct filed_suit_progress p);
+
+/* The values of the field `stage` in JSON responses. Only code that writes JSON uses them. They are
+ * in display order: waiting for the bank, waiting for the court, and ended. */
+#define CASE_STAGES(X)                                                                             \
+    X(UNSENT, "unsent")         /* the court did not accept the filing, and staff must act */      \
+    X(SUPPLEMENT, "supplement") /* the court asks for more material */                             \
+    X(FEE, "fee")               /* the case is registered, but its fee is not fully paid */        \
+    X(STOPPED, "stopped")       /* the court returned the suit, or refused it by a ruling */       \
+    X(UNKNOWN, "unknown")       /* delivery is uncertain; the bank is querying the court */        \
+    X(SENDING, "sending")                                                                          \
+    X(REVIEW, "review")                                                                            \
+    X(FILED, "filed")                                                                              \
+    X(CONCLUDED, "concluded")                                                                      \
+    X(WITHDRAWN, "withdrawn")
+
+enum filed_suit_api_stage {
+#define CASE_STAGE_ENUM(constant, name) CASE_##constant,
+    CASE_STAGES(CASE_STAGE_ENUM)
+#undef CASE_STAGE_ENUM
+        CASE_STAGES_N
+};
+
+enum filed_suit_api_stage filed_suit_api_stage_of(struct filed_suit_progress p);
+const char               *filed_suit_api_stage_name(enum filed_suit_api_stage s);

@@ -1,0 +1,334 @@
+#include "litigation/case_docket.h"
+
+#include "litigation/loan_event.h"
+#include "litigation/remand_for_retrial.h"
+#include "litigation/suit_field_schema.h"
+
+static_assert(DOCKET_CODES_N <= 64, "a set of codes has one bit for each");
+
+struct docket_name_and_label {
+    const char *name, *label;
+};
+#define DOCKET_WORDING(constant, name, words) {name, words},
+static const struct docket_name_and_label code_labels[] = {{"", ""}, DOCKET_CODES(DOCKET_WORDING)};
+static const struct docket_name_and_label result_labels[] = {
+    {"", ""}, {"", ""}, DOCKET_RESULTS(DOCKET_WORDING)};
+
+enum docket_entry_code docket_code_from_name(const char *name)
+{
+    for (enum docket_entry_code code = 0; code < DOCKET_CODES_N; code++)
+        if (strcmp(code_labels[code].name, name) == 0) return code;
+    return DOCKET_OTHER;
+}
+
+uint64_t docket_code_mask_of_names(const char *names)
+{
+    uint64_t codes = 0;
+    for (enum docket_entry_code code = DOCKET_OTHER + 1; code < DOCKET_CODES_N; code++)
+        if (spaced_list_contains_word(bytes_str(names), bytes_str(code_labels[code].name)))
+            codes |= UINT64_C(1) << code;
+    return codes;
+}
+
+const char *docket_code_name(enum docket_entry_code code)
+{
+    return code_labels[code].name;
+}
+
+const char *docket_code_label(enum docket_entry_code code)
+{
+    return code_labels[code].label;
+}
+
+enum docket_entry_outcome docket_outcome_from_name(const char *name)
+{
+    for (enum docket_entry_outcome result = 0; result < DOCKET_RESULTS_N; result++)
+        if (strcmp(result_labels[result].name, name) == 0) return result;
+    return RESULT_UNKNOWN;
+}
+
+const char *docket_outcome_label(enum docket_entry_outcome result)
+{
+    return result_labels[result].label;
+}
+
+bool docket_entry_has_code(const struct docket_entry *e, uint64_t code_mask)
+{
+    return e != NULL && (code_mask >> e->code & 1) != 0;
+}
+
+const char *docket_entry_file_hash(const struct docket_entry *e)
+{
+    return e == NULL ? "" : e->file_hash;
+}
+
+const struct docket_entry *docket_find_last_entry(const struct docket *d, uint64_t code_mask,
+                                                  int party_number)
+{
+    for (size_t i = d->n; i-- > 0;)
+        if (docket_entry_has_code(&d->entries[i], code_mask) &&
+            (party_number == 0 || d->entries[i].party == party_number))
+            return &d->entries[i];
+    return NULL;
+}
+
+/* Picks the domicile entry with the latest recording time, not the last one in the docket. If a
+ * court loses entries by restoring a backup, the bank appends them again, so an old entry can come
+ * last. */
+const struct docket_entry *docket_newest_domicile_entry(const struct docket *d, int party_number)
+{
+    const struct docket_entry *found = NULL;
+    DOCKET_EACH(e, d)
+        if (e->code == DOCKET_DOMICILE && e->party == party_number &&
+            (e->result == RESULT_ABROAD || e->result == RESULT_MAINLAND) &&
+            (found == NULL || time_cmp(e->recorded_at, found->recorded_at) >= 0))
+            found = e;
+    return found;
+}
+
+bool docket_entry_decides_claim(const struct docket_entry *e)
+{
+    return (e->code == DOCKET_APPEAL_DECISION && !e->is_interlocutory) ||
+           (e->code == DOCKET_DECISION && e->result != RESULT_RULING);
+}
+
+bool docket_entry_orders_transfer(const struct docket_entry *e)
+{
+    return docket_entry_has_code(e, DOCKET_BIT(JURISDICTION_DECIDED) |
+                                        DOCKET_BIT(JURISDICTION_FINAL)) &&
+           e->result == RESULT_TRANSFERRED;
+}
+
+bool docket_entry_precedes(const struct docket_entry *a, const struct docket_entry *b)
+{
+    const int32_t lead = days_since_1970_or_zero(b->on) - days_since_1970_or_zero(a->on);
+    return lead > 0 || (lead == 0 && a->index < b->index);
+}
+
+static void mark_entries_void(struct docket_entry *begin, const struct docket_entry *end,
+                              uint64_t code_mask)
+{
+    for (; begin < end; begin++) begin->is_void |= docket_entry_has_code(begin, code_mask);
+}
+
+/* Marks the docket entries that a transfer to another court makes obsolete. A transfer order voids
+ * only the hearings recorded since the previous transfer. So an order that is entered after the
+ * case has moved leaves the new court's hearings intact. */
+void docket_void_entries_after_transfer(struct docket_entry *entries, size_t n)
+{
+    struct docket_entry *first_here = entries;
+    bool                 is_ordered = false;
+    for (struct docket_entry *e = entries; e < entries + n; e++) {
+        if (!e->is_struck && docket_entry_orders_transfer(e)) {
+            is_ordered = true;
+            mark_entries_void(first_here, e, DOCKET_BIT(HEARING));
+        }
+        if (e->code != DOCKET_TRANSFERRED) continue;
+        if (is_ordered) mark_entries_void(entries, e, DOCKET_BIT(ASSIGNED));
+        is_ordered = false;
+        first_here = e;
+    }
+}
+
+static bool is_same_decision(const struct docket_entry *a, const struct docket_entry *b)
+{
+    return a != NULL && a->code == b->code &&
+           (a->result == RESULT_MEDIATION) == (b->result == RESULT_MEDIATION);
+}
+
+/* Finds the judgment or settlement that currently stands. An appeal court's decision counts only if
+ * a judgment or settlement precedes it; otherwise the appeal concerned a procedural ruling. */
+struct docket_decision_entries docket_find_current_decision(const struct docket *d)
+{
+    struct docket_decision_entries found = {0};
+    bool                           is_appealed = false;
+    DOCKET_EACH(e, d) {
+        if (docket_entry_has_code(e, DOCKET_BIT(DISMISSED) | DOCKET_BIT(REFUSED)) ||
+            docket_entry_is_remand(e))
+            found.newest_entry = NULL;
+        is_appealed |= e->code == DOCKET_APPEAL;
+        if (!docket_entry_decides_claim(e) ||
+            (e->code == DOCKET_APPEAL_DECISION && found.newest_entry == NULL))
+            continue;
+        if (is_appealed || !is_same_decision(found.newest_entry, e) ||
+            e->index < found.first_entry_index)
+            found.first_entry_index = e->index;
+        found.newest_entry = e;
+        is_appealed = false;
+    }
+    DOCKET_EACH(e, d)
+        if (e->code == DOCKET_OPERATIVE && found.newest_entry != NULL &&
+            e->index > found.first_entry_index)
+            found.judgment_orders_entry = e;
+    return found;
+}
+
+struct date docket_stated_payment_deadline(const struct docket       *d,
+                                           const struct docket_entry *in_force_entry)
+{
+    const struct docket_entry *part = docket_find_current_decision(d).judgment_orders_entry;
+    const bool                 is_replaced =
+        part != NULL && (part->first_instalment_due.year != 0 ||
+                         (part->days >= 0 && part->index > in_force_entry->index));
+    return is_replaced ? (struct date){0} : in_force_entry->until;
+}
+
+bool docket_entry_starts_enforcement(const struct docket_entry *e)
+{
+    return e->code == DOCKET_ENFORCEMENT && e->actor != BY_FILER;
+}
+
+/* Returns the entry's code, but treats a dismissal as a decision, because both are served, appealed
+ * and take effect alike. */
+static enum docket_entry_code entry_code_dismissal_as_decision(const struct docket_entry *e)
+{
+    return e->code == DOCKET_DISMISSED ? DOCKET_DECISION : e->code;
+}
+
+/* Returns the step's position in the usual order of a trial, from the hearing to the end of
+ * enforcement, or 0 if the step may happen at any time. */
+static int rank_in_usual_trial_order(const struct docket_entry *e)
+{
+    static const enum docket_entry_code trial_order[] = {
+        DOCKET_HEARING,       DOCKET_DECISION,         DOCKET_DECISION_SERVED, DOCKET_APPEAL,
+        DOCKET_APPEAL_SERVED, DOCKET_APPEAL_DECISION,  DOCKET_FINAL_SERVED,    DOCKET_EFFECTIVE,
+        DOCKET_ENFORCEMENT,   DOCKET_ENFORCEMENT_ENDED};
+    if (e->on.year == 0 || e->is_interlocutory ||
+        (e->code == DOCKET_DECISION && !docket_entry_decides_claim(e)) ||
+        (e->code == DOCKET_ENFORCEMENT && !docket_entry_starts_enforcement(e)) ||
+        (e->code == DOCKET_HEARING && e->occurs_on.year == 0))
+        return 0;
+    for (size_t i = 0; i < COUNT_OF(trial_order); i++)
+        if (trial_order[i] == entry_code_dismissal_as_decision(e)) return (int)i + 1;
+    return 0;
+}
+
+static bool entry_is_trial_step_in_mask(const struct docket_entry *e, uint64_t code_mask)
+{
+    return (code_mask >> entry_code_dismissal_as_decision(e) & 1) != 0;
+}
+
+/* Whether the docket entry starts the trial's sequence of steps anew. A second decision or
+ * enforcement does, and so does a hearing after a decision. earlier_codes is the set of docket
+ * codes before this entry. */
+static bool entry_restarts_trial_sequence(const struct docket_entry *e, uint64_t earlier_codes)
+{
+    if (e->code == DOCKET_HEARING) return (earlier_codes & DOCKET_BIT(DECISION)) != 0;
+    return entry_is_trial_step_in_mask(e, earlier_codes &
+                                              (DOCKET_BIT(DECISION) | DOCKET_BIT(ENFORCEMENT)));
+}
+
+/* Whether the entry `added` belongs before the docket entry `existing`. earlier_codes holds the
+ * codes of the trial steps that precede `existing`. On the same day, `added` goes after `existing`
+ * if it repeats one of those steps. A hearing, however, always precedes a decision of the same
+ * day. */
+static bool should_insert_entry_before(const struct docket_entry *existing,
+                                       const struct docket_entry *added, uint64_t earlier_codes)
+{
+    const bool    is_hearing = added->code == DOCKET_HEARING;
+    const int64_t lead =
+        date_to_days(existing->on) - date_to_days(is_hearing ? added->occurs_on : added->on);
+    if (is_hearing && docket_entry_decides_claim(existing)) return lead >= 0;
+    if (entry_restarts_trial_sequence(existing, earlier_codes)) return lead > 0;
+    return rank_in_usual_trial_order(added) < rank_in_usual_trial_order(existing) &&
+           (lead > 0 || (lead == 0 && !entry_is_trial_step_in_mask(added, earlier_codes)));
+}
+
+#define APPEAL_STEPS                                                                               \
+    (DOCKET_BIT(APPEAL) | DOCKET_BIT(APPEAL_SERVED) | DOCKET_BIT(APPEAL_ACCEPTED) |                \
+     DOCKET_BIT(APPEAL_ANSWERED) | DOCKET_BIT(APPEAL_WITHDRAWN) | DOCKET_BIT(SENT_UP) |            \
+     DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(FINAL_SERVED))
+#define JURISDICTION_RULINGS (DOCKET_BIT(JURISDICTION_DECIDED) | DOCKET_BIT(JURISDICTION_RULED))
+#define INSTANCE_ENDS        (DOCKET_BIT(DECISION) | DOCKET_BIT(DISMISSED) | DOCKET_BIT(REFUSED))
+/* These docket codes imply that the court has decided the case, even if it has not reported the
+ * decision. They prove nothing if the docket has a procedural ruling, because they may then concern
+ * that ruling. */
+#define SIGNS_OF_AN_END (DOCKET_BIT(DECISION_SERVED) | DOCKET_BIT(CONCLUDED))
+
+static const struct docket_entry *find_earliest_docket_entry(const struct docket *d,
+                                                             uint64_t             code_mask)
+{
+    const struct docket_entry *found = NULL;
+    DOCKET_EACH(e, d)
+        if (docket_entry_has_code(e, code_mask) && e->result != RESULT_RULING &&
+            (found == NULL || docket_entry_precedes(e, found)))
+            found = e;
+    return found;
+}
+
+/* Marks the docket entries that belong to an appeal against a ruling on jurisdiction. An appeal's
+ * entry does not say which decision it attacks. But between a ruling on jurisdiction and the end of
+ * the first instance, no other decision can be appealed. LAW 民事诉讼法#157 */
+static void mark_jurisdiction_appeals(const struct docket *d)
+{
+    const struct docket_entry *ruling = find_earliest_docket_entry(d, JURISDICTION_RULINGS);
+    uint64_t                   ends = INSTANCE_ENDS | SIGNS_OF_AN_END;
+    if (ruling == NULL) return;
+    DOCKET_EACH(e, d)
+        if (e->result == RESULT_RULING || docket_entry_orders_transfer(e)) ends = INSTANCE_ENDS;
+    const struct docket_entry *end = find_earliest_docket_entry(d, ends);
+    for (struct docket_entry *e = d->entries; e < d->entries + d->n; e++)
+        e->is_interlocutory =
+            docket_entry_has_code(e, APPEAL_STEPS) &&
+            days_since_1970_or_zero(e->on) >= days_since_1970_or_zero(ruling->on) &&
+            (end == NULL || docket_entry_precedes(e, end));
+}
+
+/* Whether `e` is the case management system's automatic report of a decision that the judge has
+ * already entered by hand as `first`. */
+static bool is_duplicate_decision_report(const struct docket_entry *e,
+                                         const struct docket_entry *first)
+{
+    return e->code == DOCKET_DECISION && first->code == e->code && first->result == e->result &&
+           first->is_entered && !e->is_entered &&
+           days_since_1970_or_zero(first->on) == days_since_1970_or_zero(e->on);
+}
+
+static void insert_entry_in_trial_order(struct docket *d, const struct docket_entry *e)
+{
+    size_t   place = rank_in_usual_trial_order(e) == 0 ? d->n : 0;
+    uint64_t before = 0;
+    for (; place < d->n; place++) {
+        const struct docket_entry *other = &d->entries[place];
+        const bool                 is_ranked = rank_in_usual_trial_order(other) != 0;
+        if (is_ranked && should_insert_entry_before(other, e, before)) break;
+        if (is_duplicate_decision_report(e, other)) continue;
+        /* Remember this entry as a step that came before. When a decision is inserted, a procedural
+         * ruling recorded on the same day counts too. A document served after that ruling may be
+         * the ruling itself, so its entry must not move behind the new decision. */
+        if (is_ranked || (other->code == DOCKET_DECISION && e->code == DOCKET_DECISION &&
+                          date_to_days(other->recorded_on) == date_to_days(e->recorded_on)))
+            before |= UINT64_C(1) << entry_code_dismissal_as_decision(other);
+    }
+    memmove(&d->entries[place + 1], &d->entries[place], (d->n++ - place) * sizeof *e);
+    d->entries[place] = *e;
+}
+
+void docket_insert_entry(struct docket *d, const struct docket_entry *e)
+{
+    d->entries[d->n] = *e;
+    if (docket_entry_has_code(e, APPEAL_STEPS | JURISDICTION_RULINGS | INSTANCE_ENDS |
+                                     SIGNS_OF_AN_END))
+        mark_jurisdiction_appeals(&(struct docket){.entries = d->entries, .n = d->n + 1});
+    const struct docket_entry marked = d->entries[d->n];
+    insert_entry_in_trial_order(d, &marked);
+}
+
+bool docket_hearing_replaces(const struct docket_entry *later, const struct docket_entry *earlier)
+{
+    return later->recorded_on.year != 0 && earlier->occurs_on.year != 0 &&
+           date_to_days(later->recorded_on) <= date_to_days(earlier->occurs_on);
+}
+
+bool docket_is_small_claim(const struct docket *d)
+{
+    const struct docket_entry *accepted = docket_find_last_entry(d, DOCKET_BIT(ACCEPTED), 0);
+    return accepted != NULL && accepted->result == RESULT_SMALL;
+}
+
+size_t docket_count_entries(const struct docket *d, uint64_t code_mask)
+{
+    size_t n = 0;
+    DOCKET_EACH(e, d) n += docket_entry_has_code(e, code_mask);
+    return n;
+}

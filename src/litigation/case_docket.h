@@ -1,0 +1,120 @@
+/* A case's docket (流程记录): the steps that its court has recorded, oldest first. The court stores
+ * it as JSON (DocketEntry in data/api/court.openapi.json), and app/docket_decoding.h decodes it.
+ * Pure. */
+#pragma once
+#include "base/date.h"
+#include "base/time.h"
+#include "litigation/court_filing_state.h"
+#include "litigation/docket_entry_codes.h"
+
+/* One step in a case's docket. A date in the year 0 is absent or unreadable. The texts are borrowed
+ * from the decoded JSON and are "" when absent, never NULL. */
+struct docket_entry {
+    enum docket_entry_code    code;
+    enum docket_entry_outcome result;
+    enum court_step_actor     actor; /* who took the step; COURT_ACTORS if absent or unknown */
+    /* When the entry was recorded, and when its step happened or will happen. */
+    struct time               recorded_at, occurs_at;
+    bool                      has_recorded_at, has_occurs_at;
+    /* The Beijing dates on which the entry was recorded and on which its step happens. They are set
+     * even if no time of day was stored. */
+    struct date               recorded_on, occurs_on;
+    /* The day from which legal periods run: the earlier of `recorded_on` and `occurs_on`, as a
+     * court may postdate a step. Absent if `recorded_on` is absent or after INPUT_YEAR_LAST. */
+    struct date               on;
+    struct date               until; /* a deadline that the court has set */
+    /* The due date of a settlement's first instalment. `until` then holds that of the last one. */
+    struct date               first_instalment_due;
+    int                       party; /* the participant's number, from 1; 0: absent; -1: invalid */
+    /* the days allowed for payment after the decision takes effect; -1: absent */
+    int                       days;
+    /* the entry's code and result as stored, even if this version does not know them */
+    const char               *code_name, *result_name;
+    const char               *asset_number; /* the number of a frozen asset */
+    const char               *text, *judge, *room;
+    const char               *court; /* the name of the court to which a ruling sends the case */
+    const char               *file_hash; /* the SM3 hash of the entry's first file, in hex */
+    const char *service_method;          /* how a document or summons was served, such as by post */
+    /* The day on which the court received a defendant's document. In an entry about a party's
+     * absence from a hearing, the day on which that party received the summons. */
+    struct date received_on;
+    /* A transfer to another court has cancelled this hearing or assignment of a judge. */
+    bool        is_void;
+    bool        is_interlocutory; /* a step of an appeal against a ruling on jurisdiction */
+    bool        is_struck;        /* a later DOCKET_STRUCK entry has cancelled this entry */
+    /* Court staff typed the entry in; it was not sent by the court's case management system. */
+    bool        is_entered;
+    bool        has_unreadable_fields; /* some of the entry's stored fields could not be parsed */
+    bool        is_from_bank;          /* entered by the bank's staff, not by a court */
+    size_t      index;                 /* the entry's position in the stored docket */
+};
+
+struct docket {
+    /* The valid entries, in the order of the trial's steps. Entries that were struck out, or voided
+     * by a transfer to another court, are left out. */
+    struct docket_entry *entries;
+    size_t               n;
+    struct docket_entry *stored_entries; /* all stored entries, including the cancelled ones */
+    size_t               stored_entries_n;
+};
+/* Loops over the docket's entries that are not cancelled, with `e` declared as a pointer to
+ * each. */
+#define DOCKET_EACH(e, docket)                                                                     \
+    for (const struct docket_entry *e = (docket)->n == 0 ? NULL : (docket)->entries; e != NULL;    \
+         e = e + 1 < (docket)->entries + (docket)->n ? e + 1 : NULL)
+
+/* Inserts an entry into d->entries, which must have space for it. The entry normally goes last, but
+ * a step that is reported late, such as a decision after its service, goes before the later
+ * step. */
+void docket_insert_entry(struct docket *d, const struct docket_entry *e);
+/* Sets is_void in the entries that a transfer to another court makes obsolete: the ruling that
+ * orders the transfer voids this court's hearings, and the transfer itself voids the assignment of
+ * its judge. Cancelled entries must already have is_struck set. */
+void docket_void_entries_after_transfer(struct docket_entry *entries, size_t n);
+/* Whether docket entry `a` has an earlier date than `b`, or the same date and was recorded
+ * first. */
+bool docket_entry_precedes(const struct docket_entry *a, const struct docket_entry *b);
+/* Whether the entry's code is in a mask made with DOCKET_BIT. False if e is NULL. */
+bool docket_entry_has_code(const struct docket_entry *e, uint64_t code_mask);
+/* Returns the newest entry that is not cancelled and has one of these codes, or NULL. Unless
+ * `party_number` is 0, the entry must also name that party. */
+const struct docket_entry *docket_find_last_entry(const struct docket *d, uint64_t code_mask,
+                                                  int party_number);
+/* Returns the most recently recorded entry about this party's domicile, or NULL if there is
+ * none. */
+const struct docket_entry *docket_newest_domicile_entry(const struct docket *d, int party_number);
+
+/* Whether the entry is a judgment of either instance or a settlement. A ruling, such as one on a
+ * preservation, decides nothing about the claim. */
+bool docket_entry_decides_claim(const struct docket_entry *e);
+/* Whether the entry is a ruling of either instance that sends the case to another court. False if e
+ * is NULL. */
+bool docket_entry_orders_transfer(const struct docket_entry *e);
+/* Whether the entry shows that the court has registered an enforcement. The plaintiff's mere
+ * application for one has the same code, and does not count. */
+bool docket_entry_starts_enforcement(const struct docket_entry *e);
+/* Whether the hearing `later` reschedules `earlier`, because it was recorded on or before the
+ * earlier hearing's day. */
+bool docket_hearing_replaces(const struct docket_entry *later, const struct docket_entry *earlier);
+bool docket_is_small_claim(const struct docket *d);
+/* Returns the hash of the entry's first file, or "" if it has none or `e` is NULL. */
+const char *docket_entry_file_hash(const struct docket_entry *e);
+/* Counts the entries that are not cancelled and have one of these codes. */
+size_t      docket_count_entries(const struct docket *d, uint64_t code_mask);
+
+/* The judgment or settlement that currently stands. Court staff and the case system may both have
+ * reported it, so it can have several docket entries. */
+struct docket_decision_entries {
+    /* The decision's newest entry; NULL: the claim is not decided. */
+    const struct docket_entry *newest_entry;
+    size_t                     first_entry_index; /* where in the docket it was first reported */
+    /* The newest entry that records what the decision orders (判项), or NULL. */
+    const struct docket_entry *judgment_orders_entry;
+};
+struct docket_decision_entries docket_find_current_decision(const struct docket *d);
+
+/* Returns the payment deadline stated in the docket entry that puts a decision into effect. The
+ * year is 0 if the entry states none, or if the judgment's recorded terms override it with
+ * instalments or with a more recently recorded payment period. */
+struct date docket_stated_payment_deadline(const struct docket       *d,
+                                           const struct docket_entry *in_force_entry);

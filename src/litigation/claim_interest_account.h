@@ -1,0 +1,116 @@
+/* The running interest account of one loan note (借据). It jumps from event to event, such as
+ * interest postings, rate changes and instalments. Every day in between accrues the same amount, so
+ * the sums equal a day-by-day calculation. Amounts fit into 64 bits: the largest, compound
+ * interest, is below 2 × 10¹⁸ fen. Pure. */
+#pragma once
+#include "base/err.h"
+#include "litigation/claim_input.h"
+#include "litigation/fen_amounts_and_rates.h"
+#include "litigation/value_timeline.h"
+
+/* Interest of one period, posted on its pay day (付息日). */
+struct claim_interest_period {
+    int32_t from, pay_day;        /* the period's first day, and the day after its last */
+    int32_t due;                  /* compound interest accrues from this day on */
+    bool    is_due;               /* the interest has fallen due */
+    int     year_days;            /* the days per year in the interest formula */
+    int64_t interest;             /* the period's interest, rounded */
+    int64_t posted, unpaid;       /* interest less prepayments, and how much of that is unpaid */
+    int64_t rate_sum_at_update;   /* the account's compound_rate_sum at the last accrual */
+    exact   unrounded_compound;   /* unrounded compound interest on this period's interest */
+    size_t  payments, payments_n; /* the first index and count in period_payments */
+};
+/* The penalty interest of a span of days, rounded once at a payment or at the claim's cutoff. */
+struct claim_penalty_span {
+    int32_t from, to;
+    int64_t amount;
+};
+
+enum claim_account_event {
+    EVENT_INTEREST_POSTING,
+    EVENT_INTEREST_DUE,
+    EVENT_RATE_CHANGE,
+    EVENT_INSTALMENT,
+    EVENT_ALL_DUE,
+    EVENT_BANKRUPTCY,
+    CLAIM_EVENTS
+};
+
+struct claim_interest_account {
+    const struct claim_loan_note *note;
+    /* The last day of the calculation, and the day when the whole loan note falls due. */
+    int32_t                       cutoff, all_due_day;
+    int32_t                       day; /* the current day; all earlier days have been counted */
+    /* the next day on which each kind of event occurs; INT32_MAX: never */
+    int32_t                       next[CLAIM_EVENTS];
+    /* the numbers of rate changes and of instalments applied so far */
+    size_t                        rate_changes_n, instalments_n;
+    size_t next_pay_day_index; /* index of the next listed interest payment day */
+    int    posting_month;      /* the next posting month, as year × 12 + month - 1 */
+    exact  fen_divisor;        /* converts amount × rate × days to fen of interest */
+
+    int64_t principal, due, paid; /* the principal, and how much of it is due and paid so far */
+    int64_t overdue, not_due;     /* unpaid principal that is overdue, and that is not yet due */
+    int64_t not_due_previous_day; /* the principal that was not yet due on the previous day */
+    int64_t contract_rate, penalty_rate; /* the current annual rates, in 10⁻¹² */
+    int64_t compound_rate;
+    bool    is_bankrupt; /* the debtor is bankrupt, so nothing bears interest any more */
+
+    int32_t period_from, penalty_from;
+    int32_t period_due; /* the day on which the current period's interest is due */
+    int     period_year_days;
+    exact   interest_sum, penalty_sum; /* unrounded interest not yet posted */
+    int64_t interest_prepaid;          /* prepaid interest of the current period */
+    int64_t interest_unpaid;           /* the posted interest that is unpaid */
+    int64_t compounding_interest;      /* the unpaid interest that is due, and so compounds */
+    int64_t penalty_unpaid;
+    int64_t compound_rate_sum; /* the sum of each past day's compound interest rate */
+    int64_t compound_closed;   /* rounded compound interest on fully paid periods */
+    int64_t compound_paid;
+    exact   interest_above_cap; /* the sum of each day's interest above the cap of 24% a year */
+    exact   principal_days;     /* the sum of each past day's unpaid principal */
+
+    size_t periods_n, first_unpaid_period;
+    size_t first_undue_period; /* interest periods before this index are due */
+    struct claim_interest_period *periods;
+    struct value_timeline_period *period_payments;
+    size_t                        period_payments_n;
+    size_t                        penalty_spans_n;
+    struct claim_penalty_span    *penalty_spans; /* the spans in which penalty interest accrued */
+    struct value_timeline         not_due_over_time, overdue_over_time;
+    struct value_timeline         contract_over_time, penalty_over_time, compound_over_time;
+};
+
+/* Opens the note's account with room for `payments_max` payments. GZ_MEMORY: arena full. */
+enum gz_err claim_account_open(struct claim_interest_account *a, const struct claim_input *in,
+                               const struct claim_loan_note *note, size_t payments_max,
+                               struct arena *arena);
+/* Accrues interest for the days before `day`, then applies that day's postings and due dates. */
+void        claim_account_accrue_until(struct claim_interest_account *a, int32_t day);
+/* Rounds the penalty interest accrued since the last rounding, and adds it to penalty_unpaid. */
+void        claim_account_round_penalty(struct claim_interest_account *a);
+
+/* The balances to which a payment can be applied. */
+enum claim_balance_kind {
+    CLAIM_BALANCE_INTEREST, /* posted interest, oldest first */
+    CLAIM_BALANCE_PENALTY,
+    CLAIM_BALANCE_COMPOUND,
+    CLAIM_BALANCE_OVERDUE, /* overdue principal */
+    CLAIM_BALANCE_ACCRUED, /* interest of the current period that is not yet payable */
+    CLAIM_BALANCE_NOT_DUE, /* principal that is not due yet */
+};
+/* Returns the interest accrued so far in the current period, rounded. */
+int64_t claim_account_accrued_interest(const struct claim_interest_account *a);
+/* Returns the unpaid interest that is not yet payable. The account must be at its cutoff day. */
+int64_t claim_account_interest_not_due(const struct claim_interest_account *a);
+/* Splits the unpaid principal into overdue and not due. Call after a payment or a due date. */
+void    claim_account_update_overdue(struct claim_interest_account *a);
+/* Pays up to `amount` fen on one balance, and returns the amount used. */
+int64_t claim_account_pay(struct claim_interest_account *a, enum claim_balance_kind balance,
+                          int64_t amount);
+/* Return the compound interest so far, paid or not: for one interest period, and for all. */
+int64_t claim_period_compound_interest(const struct claim_interest_account *a,
+                                       const struct claim_interest_period  *period);
+int64_t claim_account_compound_interest(const struct claim_interest_account *a);
+/* Whether interest or principal has been due and unpaid for more than `days` days. */
+bool    claim_account_is_overdue_beyond(const struct claim_interest_account *a, int days);

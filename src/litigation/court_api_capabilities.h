@@ -1,0 +1,36 @@
+/* Optional features of the courts' filing API that were added after its first release. The court
+ * platform announces them as `capabilities` in GET /v1/policy. They depend on the platform's
+ * software version, so they are not part of a court's filing rules. Pure.
+ *
+ * To add one, add a value here and a row in court_api_capabilities.c, and list the name in
+ * docs/api/filing.md. A released name never changes. */
+#pragma once
+#include "base/bytes.h"
+
+enum court_capability {
+    /* The court platform can tell that evidence was recorded late even if a record has only an
+     * event date (occurred_on) and no time of day. */
+    COURT_CAN_READ_DAY_FIELDS,
+    /* The court accepts filings that respond to the defendants' documents. */
+    COURT_CAN_TAKE_RESPONSES,
+    /* A request for a court-approved settlement (调解书) may include a payment plan, and replaces
+     * an earlier request. */
+    COURT_CAN_TAKE_PLANS,
+    COURT_CAPABILITIES,
+};
+/* A set of capabilities. {0} is empty. */
+struct court_capabilities {
+    uint32_t bits;
+};
+
+const char *court_capability_api_name(enum court_capability c);
+/* Returns the Chinese warning that reviewers see while the court platform lacks this capability;
+ * the bank then also raises the alarm court_outdated. Returns NULL if the capability is optional
+ * and needs no warning. */
+const char *court_capability_missing_warning(enum court_capability c);
+
+bool court_capabilities_have(struct court_capabilities set, enum court_capability c);
+void court_capabilities_add(struct court_capabilities *set, enum court_capability c);
+/* Adds the capability with this name to the set. An unknown name comes from a newer platform, and
+ * is ignored. */
+void court_capabilities_add_named(struct court_capabilities *set, struct bytes name);

@@ -1,0 +1,99 @@
+/* Turns the court's record of one suit (its date of receipt and its docket) into loan events
+ * (docs/dev/deadlines.md). A docket entry that cannot be understood causes no error and no event;
+ * it is only counted. Pure. */
+#pragma once
+#include "base/money.h"
+#include "litigation/case_docket.h"
+#include "litigation/loan_event.h"
+
+enum {
+    /* The most loan events per suit. Docket entries beyond this limit are counted as unreadable. */
+    DOCKET_EVENTS_MAX = 1000,
+    /* The usual period for supplying missing material, assumed if the court sets no deadline. */
+    DOCKET_SUPPLEMENT_DAYS = 7
+};
+
+/* Whether deadlines are calculated for the bank or for a defendant. It matters because older court
+ * platforms record a service without naming the party who was served. */
+enum deadline_viewpoint {
+    /* For the bank's deadlines. Some docket entries record a service but not its recipient. Once
+     * there is one for each defendant, all count as served on the last entry's date. */
+    VIEWPOINT_OF_BANK,
+    /* For a defendant's deadlines. A service whose recipient is not recorded counts only if the
+     * suit has one defendant, because it might otherwise concern a co-defendant. */
+    VIEWPOINT_OF_PARTY,
+};
+
+struct optional_amount {
+    bool         is_known;
+    struct money sum;
+};
+
+/* The court's list of a suit's participants, as it stood from a given moment on. */
+struct participant_list_snapshot {
+    int64_t                valid_from_ms;
+    struct date            valid_from_day;
+    /* One identifier per participant: the party's ID for a defendant, EVENT_BANK for the bank's
+     * side, or empty for anybody else. */
+    struct identifier_list party_ids;
+};
+/* A suit as the court has recorded it. A date in the year 0 is absent. */
+struct court_recorded_suit {
+    const char            *reference;
+    struct date            received_on;
+    enum docket_entry_code state; /* the suit's state at the court, such as DOCKET_ACCEPTED */
+    struct docket          docket;
+    struct optional_amount fee, fee_paid;
+    struct date            fee_due_by, supplement_due_by;
+    struct identifier_list loan_notes,
+        collateral; /* the loan notes and collateral that the suit covers */
+    struct {
+        /* The successive lists of participants, starting with that of the original filing. */
+        struct participant_list_snapshot *all;
+        size_t                            n;
+    } participant_lists;
+    /* A defendant has backed out of the court-approved settlement (调解书). */
+    bool is_mediation_void;
+};
+
+struct frozen_asset_label {
+    /* The identifier that loan events use for the asset, and its display name. */
+    const char *key, *name;
+};
+struct frozen_asset_label_list {
+    struct frozen_asset_label *all;
+    size_t                     n;
+};
+struct unserved_party {
+    const char *party_id; /* the party's identifier, or "" if the court has not named the party */
+    struct date since;
+};
+/* The information that a docket gives besides loan events, such as the judge and the frozen assets.
+ * An unknown text is "". */
+struct docket_summary {
+    const char               *room, *judge;
+    struct date               concluded_on, mediated_on, appeal_decided_on;
+    /* If the court has asked for missing material without setting a deadline, the deadline that is
+     * assumed instead. */
+    struct date               assumed_until;
+    int64_t                   unread; /* the number of docket entries that were not understood */
+    /* The result of the newest ruling on jurisdiction. */
+    enum docket_entry_outcome jurisdiction_outcome;
+    bool                      is_jurisdiction_final;
+    struct frozen_asset_label_list frozen_assets;
+    struct {
+        struct unserved_party *all; /* the defendants on whom the latest service failed */
+        size_t                 n;
+    } unserved;
+    /* The day on which the court failed to serve the first defendant in `unserved`. It is unset
+     * once the bank has filed an amendment. */
+    struct date unserved_on;
+};
+
+/* Converts a suit's docket to loan events and appends them, starting with EVENT_FILED. There are
+ * none if the day of receipt is unknown. The result's texts and lists are allocated in `pool`. The
+ * caller must check `pool` and the event list for failed allocations. */
+struct docket_summary docket_to_loan_events(const struct court_recorded_suit *suit,
+                                            enum deadline_viewpoint           viewpoint,
+                                            struct memory_pool               *pool,
+                                            struct loan_event_list           *events);

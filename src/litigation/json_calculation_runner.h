@@ -1,0 +1,16 @@
+/* Runs a calculation on a JSON input, in an arena that grows as needed. Pure. */
+#pragma once
+#include "litigation/json_input_error.h"
+
+/* A calculation on the JSON input `question`. It lists the input's errors in `refusals`, and
+ * allocates its result in that list's arena. GZ_MALFORMED: the input is invalid. */
+typedef enum gz_err json_calculation_fn(struct bytes question, struct json_input_errors *refusals,
+                                        void *out);
+
+/* Runs the calculation `calculate` on the JSON input `input_json`, and retries with a larger arena
+ * while the arena is full. The result and the errors are stored in `memory` and stay valid until it
+ * is reused; callers may keep it between calls. GZ_MALFORMED: *errors lists the input's errors.
+ * GZ_MEMORY: out of memory. */
+enum gz_err json_calculation_run_in_arena(json_calculation_fn *calculate, struct bytes input_json,
+                                          struct buf *memory, struct json_input_errors *errors,
+                                          void *out);

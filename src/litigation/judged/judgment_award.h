@@ -1,0 +1,91 @@
+/* The amounts and liabilities of a judgment, as they follow from the recalculated claim and the
+ * judge's findings. Pure. */
+#pragma once
+#include "litigation/docket_entry_codes.h"
+#include "litigation/recalculated_claim.h"
+#include "litigation/judged/judgment_orders.h"
+
+/* A defendant who has not been dropped from the case, with the liability claimed and found. */
+struct award_defendant {
+    int            party_number;
+    enum liability claimed_liability; /* LIABLE_UNNAMED: the complaint states no liability */
+    enum liability found_liability;   /* LIABLE_UNNAMED: the judge has not decided yet */
+    fen            limit; /* the cap of a maximum-amount guarantee or security; 0: none */
+    /* The limit covers principal only, and interest comes on top */
+    bool           is_principal_limit;
+    bool           has_unread_limit; /* the complaint names a maximum that could not be read */
+    /* If the party has no collateral, LIABLE_COLLATERAL means liability limited to an
+     * inheritance. */
+    bool           has_collateral;
+    bool           is_heir; /* the party is sued as an heir, with or without collateral */
+};
+/* Whether the defendant was found liable only up to the value of an inheritance. */
+bool award_party_is_liable_as_heir(const struct award_defendant *p);
+
+struct award_decision_input {
+    const struct recalculated_claim *claim; /* NULL: the court cannot recalculate */
+    /* The judge's finding, or the proposed finding, on each of the plaintiff's assertions.
+     * RESULT_ABSENT treats the assertion as true, and makes the award provisional. */
+    struct {
+        enum docket_entry_outcome contract, drawdown, term, rate, repayment, sum, security, costs;
+    } results;
+    /* The case's procedure type; RESULT_ABSENT means ordinary */
+    enum docket_entry_outcome     procedure;
+    const struct award_defendant *parties;
+    size_t                        parties_n;
+    bool has_omitted_repayments; /* the recalculation has repayments that the complaint lacks */
+};
+
+/* Interest that continues until payment. Notes with the same rate share one row. */
+struct awarded_continuing_interest {
+    enum interest_base_kind base_kind;
+    fen                     base;
+    int64_t                 rate; /* the annual rate, in units of 10⁻¹² */
+};
+
+enum { AWARD_NO_SUM_SIZE = 256 };
+struct judgment_award {
+    /* Explains in Chinese why no amount can be awarded; "" if one can. With an explanation, only
+     * the award's list of parties is set. */
+    char why_no_amount[AWARD_NO_SUM_SIZE];
+
+    struct claim_payment_split         amounts_by_component;
+    fen                                total;
+    struct date                        counted_until, accrues_from;
+    int                                day_base;
+    /* The amounts that keep bearing interest: principal first, then interest, each by rising
+     * rate. */
+    struct awarded_continuing_interest accruals[2 * CLAIM_NOTES_MAX];
+    size_t                             accruals_n;
+    /* True if the contract's rate is floating, as past changes show. Future interest nevertheless
+     * stays at the last rate, because the complaint claims that figure. */
+    bool                               is_rate_frozen;
+
+    enum docket_entry_outcome     procedure; /* ordinary, simplified or small-claims procedure */
+    fen                           fee, defendants_fee;
+    /* The defendants, borrowed from the input of award_decide */
+    const struct award_defendant *parties;
+    size_t                        parties_n;
+    /* Less is awarded than was claimed, so the judgment dismisses the rest of the claim. */
+    bool                          is_less_than_claimed;
+};
+
+void award_decide(const struct award_decision_input *c, struct judgment_award *out);
+
+/* The judge's choices for the judgment's payment period and court fee. {0}: nothing is chosen. */
+struct judge_payment_and_fee_choices {
+    bool are_chosen;
+    int  days_to_pay; /* the number of days allowed for payment */
+    /* The defendants bear defendants_share of court_fee, and the same proportion if the fee
+     * changes. If court_fee is 0, they bear the share that the calculation proposes. */
+    fen  defendants_fee_share, court_fee;
+    bool is_fee_paid_to_plaintiff; /* the defendants pay their share of the court fee to the
+                                      plaintiff */
+};
+enum { JUDGMENT_USUAL_DAYS = 10 };
+/* Converts an award with an amount into a judgment's orders (operative part), leaving the text
+ * field `other` empty. Defendants whose liability is undecided are left out. The caller must call
+ * pool_check_allocations to detect a failed allocation. */
+struct judgment_orders award_to_judgment_orders(const struct judgment_award         *a,
+                                                struct judge_payment_and_fee_choices choices,
+                                                struct memory_pool                  *pool);

@@ -1,0 +1,191 @@
+#include "litigation/judged/judgment_interest_rate.h"
+
+#include <string.h>
+
+#include "litigation/daily_penalty_interest.h"
+#include "litigation/statutory_rates.h"
+
+enum { MONTHS_OF_A_YEAR = 12, PER_CENT = 100, PER_MILLE = 1000, PER_MYRIAD = 10000 };
+enum { LPR_EVE = 19 }; /* the loan prime rate (LPR) is announced on the 20th of a month */
+
+#define LPR(year, month, day, one, five) {{year, month, day}, one, five},
+#define LPR_KNOWN_UNTIL(...)
+static const struct prime_rate_announcement lpr_changes[] = {
+#include "../../../data/legal/lpr.tbl"
+};
+#undef LPR
+#undef LPR_KNOWN_UNTIL
+#define LPR(...)
+#define LPR_KNOWN_UNTIL(...) __VA_ARGS__
+static const struct date lpr_known_until = {
+#include "../../../data/legal/lpr.tbl"
+};
+
+/* --- calculating with a rate ------------------------------------------------------------------ */
+
+static int64_t annual_rate_at_prime_rate(const struct judgment_rate           *r,
+                                         const struct prime_rate_announcement *c)
+{
+    return r->fixed_rate +
+           r->lpr_multiple_ppm * (r->term == LPR_FIVE_YEARS ? c->five_years : c->one_year);
+}
+
+/* Days before the first announcement of the loan prime rate (LPR) use the first announced rate. */
+exact judgment_rate_sum_of_daily_values(const struct judgment_rate *r, int32_t first_day,
+                                        int32_t end_day)
+{
+    const size_t built_in = COUNT_OF(lpr_changes);
+    exact        sum = 0;
+    if (r->term == LPR_NONE)
+        return end_day > first_day ? (exact)r->fixed_rate * (end_day - first_day) : 0;
+    for (size_t i = built_in + r->newer_announcements.n; i-- > 0 && end_day > first_day;) {
+        const struct prime_rate_announcement *q =
+            i < built_in ? &lpr_changes[i] : &r->newer_announcements.all[i - built_in];
+        const int32_t changed = (int32_t)date_to_days(q->from);
+        const int32_t from = i == 0 || changed < first_day ? first_day : changed;
+        if (from >= end_day || (i >= built_in && changed <= date_to_days(lpr_known_until)))
+            continue;
+        sum += (exact)annual_rate_at_prime_rate(r, q) * (end_day - from);
+        end_day = from;
+    }
+    return sum;
+}
+
+bool judgment_rate_is_estimate(const struct judgment_rate *r, int32_t day)
+{
+    if (r->term == LPR_NONE || day <= date_to_days(lpr_known_until)) return false;
+    if (r->newer_announcements.n == 0) return true;
+    const struct date last = r->newer_announcements.all[r->newer_announcements.n - 1].from;
+    const struct date known = {last.year + last.month / MONTHS_OF_A_YEAR,
+                               last.month % MONTHS_OF_A_YEAR + 1, LPR_EVE};
+    return day > date_to_days(known);
+}
+
+/* --- parsing a rate's text -------------------------------------------------------------------- */
+
+/* Skips spaces, then removes the first of `prefixes` that *rest begins with. The list ends with
+ * NULL. */
+static bool consume_any_prefix(struct bytes *rest, const char *const *prefixes)
+{
+    while (rest->n > 0 && rest->p[0] == ' ') *rest = bytes_slice(*rest, 1, rest->n);
+    for (; *prefixes != NULL; prefixes++) {
+        if (!bytes_starts(*rest, bytes_str(*prefixes))) continue;
+        *rest = bytes_slice(*rest, strlen(*prefixes), rest->n);
+        return true;
+    }
+    return false;
+}
+#define TAKE(rest, ...) consume_any_prefix(rest, (const char *const[]){__VA_ARGS__, NULL})
+
+/* Reads "1.5", "１．５" or "一点五" as millionths. Returns false unless *rest begins with a number
+ * above 0. */
+static bool parse_number_as_millionths(struct bytes *rest, int64_t *millionths)
+{
+    static const char *const figures[][5] = {
+        {"0", "０", "零"}, {"1", "１", "一"}, {"2", "２", "二", "两"}, {"3", "３", "三"},
+        {"4", "４", "四"}, {"5", "５", "五"}, {"6", "６", "六"},       {"7", "７", "七"},
+        {"8", "８", "八"}, {"9", "９", "九"}, {".", "．", "点"}};
+    struct bytes after = *rest;
+    uint8_t      digits[RATE_TEXT_SIZE];
+    size_t       n = 0;
+    for (size_t i = 0; i < COUNT_OF(figures) && n < sizeof digits; i++) {
+        if (!consume_any_prefix(&after, figures[i])) continue;
+        digits[n++] = (uint8_t)figures[i][0][0];
+        /* The loop's i++ wraps this to 0, so the search restarts for the next digit */
+        i = SIZE_MAX;
+    }
+    int64_t rate; /* the digits are parsed as a percentage, so the number may be at most 100 */
+    if (rate_parse_percent((struct bytes){digits, n}, &rate) != GZ_OK || rate == 0 ||
+        rate > RATE_WHOLE || rate % (PPM / PER_CENT) != 0)
+        return false;
+    *millionths = rate / (PPM / PER_CENT);
+    *rest = after;
+    return true;
+}
+
+/* Reads a whole number of basis points. parse_number_as_millionths cannot do this, because it
+ * rejects numbers above 100. */
+static bool parse_basis_points(struct bytes *rest, int64_t *rate)
+{
+    struct bytes after = *rest;
+    int64_t      points = 0;
+    for (; after.n > 0 && after.p[0] >= '0' && after.p[0] <= '9' && points < PER_MYRIAD;
+         after = bytes_slice(after, 1, after.n))
+        points = points * 10 + (after.p[0] - '0');
+    if (points == 0 || !TAKE(&after, "个基点", "基点", "BP", "bp")) return false;
+    *rate = points * (RATE_WHOLE / PER_MYRIAD);
+    *rest = after;
+    return true;
+}
+
+static enum prime_rate_term parse_prime_rate_term(struct bytes *rest)
+{
+    (void)TAKE(rest, "同期");
+    const bool is_long = TAKE(rest, "五年期以上", "5年期以上", "五年期", "5年期");
+    if (!is_long) (void)TAKE(rest, "一年期", "1年期");
+    if (!TAKE(rest, "LPR", "lpr", "ＬＰＲ", "贷款市场报价利率")) return LPR_NONE;
+    (void)TAKE(rest, "（LPR）", "(LPR)");
+    return is_long ? LPR_FIVE_YEARS : LPR_ONE_YEAR;
+}
+
+static bool decode_floating_rate(struct bytes rest, struct judgment_rate *r)
+{
+    struct bytes after = rest;
+    int64_t      n;
+    const bool has_times = parse_number_as_millionths(&after, &n) && TAKE(&after, "倍的", "倍");
+    if (has_times) rest = after;
+    *r = (struct judgment_rate){.term = parse_prime_rate_term(&rest),
+                                .lpr_multiple_ppm = has_times ? n : PPM,
+                                .assumed_period = ""};
+    if (r->term == LPR_NONE || rest.n == 0 || has_times) return r->term != LPR_NONE && rest.n == 0;
+    if (TAKE(&rest, "上浮", "加计")) {
+        if (!parse_number_as_millionths(&rest, &n) || !TAKE(&rest, "%", "％")) return false;
+        r->lpr_multiple_ppm += n / PER_CENT;
+    } else if (TAKE(&rest, "加", "+", "＋")) {
+        if (!parse_basis_points(&rest, &r->fixed_rate)) return false;
+    } else {
+        (void)TAKE(&rest, "的");
+        if (!parse_number_as_millionths(&rest, &r->lpr_multiple_ppm) || !TAKE(&rest, "倍"))
+            return false;
+    }
+    return rest.n == 0;
+}
+
+static bool decode_fixed_rate(struct bytes rest, int day_base, struct judgment_rate *r)
+{
+    int     periods = TAKE(&rest, "年利率", "年息", "年")           ? 1
+                      : TAKE(&rest, "月利率", "月息", "每月", "月") ? MONTHS_OF_A_YEAR
+                      : TAKE(&rest, "日利率", "日息", "每日", "日") ? day_base
+                                                                    : 0;
+    int     whole = TAKE(&rest, "万分之")   ? PER_MYRIAD
+                    : TAKE(&rest, "千分之") ? PER_MILLE
+                    : TAKE(&rest, "百分之") ? PER_CENT
+                                            : 0;
+    int64_t n;
+    if (!parse_number_as_millionths(&rest, &n)) return false;
+    if (whole == 0 && TAKE(&rest, "‰")) whole = PER_MILLE;
+    if (whole == 0 && TAKE(&rest, "‱")) whole = PER_MYRIAD;
+    if (whole == 0 && (TAKE(&rest, "%", "％") || periods <= 1)) whole = PER_CENT;
+    if (whole == 0 || rest.n > 0) return false;
+    *r = (struct judgment_rate){.assumed_period = ""};
+    if (periods == 0) {
+        periods = whole == PER_MYRIAD ? day_base : whole == PER_MILLE ? MONTHS_OF_A_YEAR : 1;
+        r->assumed_period = whole == PER_MYRIAD  ? "日利率"
+                            : whole == PER_MILLE ? "月利率"
+                                                 : "年利率";
+    }
+    r->fixed_rate = n * (PPM / whole) * periods;
+    return true;
+}
+
+bool judgment_rate_decode(struct bytes text, int day_base, struct judgment_rate *out)
+{
+    struct judgment_rate r;
+    if (!decode_floating_rate(text, &r) && !decode_fixed_rate(text, day_base, &r)) return false;
+    const int64_t usual = (int64_t)LEGAL_SUPPORTED_YEARLY_PPM * PPM;
+    if (annual_rate_at_prime_rate(&r, &lpr_changes[0]) >
+        (r.assumed_period[0] == 0 ? RATE_WHOLE : usual))
+        return false;
+    *out = r;
+    return true;
+}

@@ -1,0 +1,52 @@
+/* Parses and applies an interest rate as a judgment or settlement states it. LPR is the loan prime
+ * rate. Days are counted since 1970. Pure.
+ *
+ *   yearly: 4.35, 4.5％, 年利率4.35%
+ *   monthly: 月利率1.5%, 16.1‰ (a bare per mille is monthly, as banks write it)
+ *   daily: 日利率0.05%, 万分之五, 日万分之2.1 (a bare 万分之 is daily)
+ *   floating: LPR, LPR的1.5倍, 四倍LPR, 五年期LPR上浮50%, LPR加50个基点
+ *
+ * A floating rate uses the one-year LPR unless the text names another term. */
+#pragma once
+#include "base/bytes.h"
+#include "base/date.h"
+#include "litigation/fen_amounts_and_rates.h"
+
+enum { JUDGED_RATE_TEXT_MAX = 40 /* the longest text of a rate, in characters */ };
+enum prime_rate_term { LPR_NONE, LPR_ONE_YEAR, LPR_FIVE_YEARS };
+
+/* One announcement of the loan prime rate (LPR). The rates are annual, in parts per million. */
+struct prime_rate_announcement {
+    struct date from;
+    int32_t     one_year, five_years;
+};
+/* Announcements of the loan prime rate (LPR) that are newer than the built-in table
+ * data/legal/lpr.tbl, sorted by day. They are ignored for the period that the table covers. */
+struct prime_rate_announcements {
+    struct prime_rate_announcement *all;
+    size_t                          n;
+};
+
+/* An interest rate that a judgment states: a fixed annual rate plus a multiple of each day's loan
+ * prime rate (LPR). */
+struct judgment_rate {
+    int64_t                         fixed_rate; /* annual, in 10⁻¹² */
+    enum prime_rate_term            term;
+    int64_t                         lpr_multiple_ppm;
+    /* The period, such as "月利率" (monthly rate), that was assumed because the rate's text names
+     * none. It is "" if the text names its period. */
+    const char                     *assumed_period;
+    struct prime_rate_announcements newer_announcements;
+};
+/* Parses a rate's text. A daily rate is multiplied by day_base, the days in a year. Returns false
+ * for an unknown form, or a rate of 0 or above 100 % a year. Courts rarely support more than 24 %,
+ * so a higher rate must name its period, as the judgment does: a bare 43.5 is a typo for 4.35. */
+bool  judgment_rate_decode(struct bytes text, int day_base, struct judgment_rate *out);
+/* Returns the sum of the annual rates, in 10⁻¹², of the days from `first_day` to the day before
+ * `end_day`. */
+exact judgment_rate_sum_of_daily_values(const struct judgment_rate *r, int32_t first_day,
+                                        int32_t end_day);
+/* Whether the rate for this day is an estimate, because the day's loan prime rate (LPR) is not
+ * known yet. The LPR is set on the 20th of each month, so the newest announcement holds until the
+ * 19th of the next month. */
+bool  judgment_rate_is_estimate(const struct judgment_rate *r, int32_t day);

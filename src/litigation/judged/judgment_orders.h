@@ -1,0 +1,106 @@
+/* The orders (operative part, 判项) of a judgment or court settlement (调解书), as staff enter them
+ * and the court sends them to the plaintiff (app/operative_part_json.h). Sums are fen. Days count
+ * from 1970; 0: none. Texts and lists are borrowed, and an absent text is "". Pure. */
+#pragma once
+#include "litigation/judged/awarded_sums.h"
+#include "litigation/judged/continuing_interest.h"
+#include "litigation/judged/defendant_liability.h"
+#include "litigation/judged/judgment_debt.h"
+#include "litigation/memory_pool.h"
+
+enum { OPERATIVE_DAYS_MAX = 1200, OPERATIVE_ACCRUALS_MAX = 30 };
+
+enum decision_document_kind { DECIDED_BY_UNKNOWN, DECIDED_BY_JUDGMENT, DECIDED_BY_SETTLEMENT };
+/* The rate at which interest continues after the period that the awarded sums cover. */
+enum continuing_interest_rate_kind {
+    CONTINUING_UNSTATED,
+    CONTINUING_AT_CONTRACT_RATE,
+    CONTINUING_AT_PENALTY_RATE,
+    CONTINUING_AT_NAMED_RATE,
+    CONTINUING_NONE
+};
+enum interest_end_rule {
+    UNTIL_PAID,
+    UNTIL_JUDGMENT_IN_FORCE,
+    UNTIL_PAYMENT_DEADLINE,
+    UNTIL_NAMED_DAY
+};
+/* What can be enforced once an instalment is missed. */
+enum missed_instalment_effect { DEFAULT_UNSTATED, DEFAULT_ALL_DUE, DEFAULT_EACH_DUE };
+/* Whether a settlement's late penalty replaces the statutory delay interest (民诉法 264). */
+enum statutory_delay_interest_rule {
+    DELAY_INTEREST_UNSTATED,
+    DELAY_INTEREST_APPLIES,
+    DELAY_INTEREST_REPLACED
+};
+
+/* The Chinese labels of the enums' values, in enum order and ending with NULL. Forms show these
+ * labels and records store them, so they must not be reworded. */
+extern const char *const decided_by_labels[], *const later_interest_labels[];
+extern const char *const interest_end_labels[], *const on_default_labels[], *const delay_labels[];
+extern const char
+    *const on_default_codes[]; /* the values of enum missed_instalment_effect in the filing API */
+/* Returns the index of `text` in a NULL-terminated list, or 0 if it is not in the list. */
+int        index_in_string_list(const char *const *list, const char *text);
+
+struct liable_party {
+    const char    *key; /* the bank's identifier for the party */
+    enum liability liability;
+    int64_t        limit;    /* the most that the party owes; 0: no limit */
+    bool is_principal_limit; /* the limit is on principal alone, and interest comes on top */
+    int  party_number; /* the party's number, from 1, in the court's participant list or a form */
+};
+struct liable_parties {
+    struct liable_party *all;
+    size_t               n;
+};
+
+struct judgment_orders {
+    enum decision_document_kind document_kind;
+    const char                 *case_number;
+    const char                 *pdf_hash; /* the SM3 hash of the sealed decision's PDF, in hex */
+    struct awarded_sums         sums;
+    int64_t                     fee_total;
+    bool    is_fee_paid_to_plaintiff; /* the defendants pay their share of the court fee to the
+                                         plaintiff */
+    int32_t counted_until;
+    int32_t deducted_until; /* repayments up to this day are already deducted from the sums */
+    int     day_base;       /* the days in a year for interest: 360 or 365 */
+    int     days_to_pay; /* days allowed for payment once the decision is final; -1: not stated */
+
+    struct continuing_interest_list
+        continuing_interest; /* empty if no interest accrues after the decision */
+    enum interest_end_rule interest_end;
+    int32_t                interest_until; /* the last day of interest, if the decision names one */
+    /* Up to each item's day, interest accrues on that item's amount instead of the awarded
+     * principal. */
+    struct dated_sums      bases;
+
+    /* Only a settlement has instalments and a penalty for late payment (struct
+     * late_payment_penalty). */
+    struct dated_sums             instalments; /* with the dates as the settlement states them */
+    enum missed_instalment_effect on_default;
+    enum statutory_delay_interest_rule delay;
+    int64_t                            late_sum; /* a fixed penalty for late payment; -1: none */
+    const char                        *late_rate;
+    int32_t                            late_from;
+
+    struct liable_parties liable;
+    const char           *other;
+    /* True if every amount, rate and date of the orders was found in the decision's PDF */
+    bool                  is_compared;
+    /* The judge's reason for confirming orders that were not checked against the PDF */
+    const char           *reason;
+};
+/* Returns a struct without any orders, for use as an initial value. */
+struct judgment_orders judgment_orders_make_empty(enum decision_document_kind document_kind);
+
+/* Returns the liable party with the number `party_number`, or NULL if the orders do not name one.
+ */
+const struct liable_party *judgment_orders_find_liable_party(const struct judgment_orders *p,
+                                                             int party_number);
+/* LAW 民法典#203: an instalment on a rest day is due on the next working day. */
+int32_t                    instalment_due_day(struct dated_sum instalment);
+/* The first instalment that is due on this day or later, whatever was paid. NULL: there is none. */
+const struct dated_sum    *judgment_orders_next_instalment(const struct judgment_orders *p,
+                                                           int32_t                       day);

@@ -1,0 +1,29 @@
+/* Compares the recorded orders (operative part) of a decision with the text of its sealed PDF,
+ * which the judge may have edited. These figures must occur in the text: every non-zero sum, every
+ * rate, the last day of counted interest and each instalment's day. Only the text after the last
+ * introductory phrase counts, such as 判决如下 (it is ordered as follows), and an appended
+ * calculation sheet does not. A decision that awards no debt needs no interest date. The check does
+ * not tell whether a figure is in the correct clause. Pure. */
+#pragma once
+#include "litigation/judged/judgment_orders.h"
+
+enum judgment_orders_pdf_match {
+    ORDERS_MATCH_PDF,
+    ORDERS_DIFFER_FROM_PDF,
+    ORDERS_HEADING_NOT_IN_PDF,
+    ORDERS_PDF_HAS_NO_TEXT, /* the decision's PDF is a scan without text, or is missing */
+};
+struct judgment_orders_pdf_check {
+    enum judgment_orders_pdf_match match;
+    /* The figures that the PDF lacks, each after its field's label, such as “本金”300,000.00元. */
+    struct {
+        const char **all;
+        size_t       n;
+    } missing;
+};
+
+/* Checks the orders `p` against `pdf_text`, a PDF's text with a form feed after each page. The
+ * result's texts are allocated in the pool. The only error is GZ_MEMORY. */
+enum gz_err judgment_orders_check_against_pdf(const struct judgment_orders *p,
+                                              struct bytes pdf_text, struct memory_pool *pool,
+                                              struct judgment_orders_pdf_check *out);

@@ -1,0 +1,120 @@
+/* The working state of a loan's calculation, and its steps in order. All memory comes from the
+ * arena, and GZ_MEMORY means that the arena is full. Private to this folder. Pure. */
+#pragma once
+#include "litigation/fen_amounts_and_rates.h"
+#include "litigation/loan/loan_claim.h"
+
+struct parsed_loan_record_list {
+    size_t              n;
+    struct loan_entry **list; /* sorted by day, then in recording order */
+};
+struct loan_rate_change {
+    const struct loan_entry *entry;
+    int32_t                  from;
+};
+struct stored_screening_report;
+struct loan_calculation {
+    const struct loan_calc_input  *input;
+    int32_t                        day;
+    struct arena                  *arena;
+    struct buf                    *scratch;
+    /* Why the loan is too large to calculate (GZ_LIMIT) */
+    const char                    *too_large;
+    struct loan_entry             *entries;
+    struct parsed_loan_record_list entries_by_kind[LOAN_KINDS]; /* those that could be parsed */
+
+    struct loan_entry        contract; /* the terms in force; `record` is NULL without a contract */
+    /* The contract's interest rate at the time when its penalty rate was set. */
+    int64_t                  penalty_base_rate;
+    size_t                   changes_n, postponed_ends_n;
+    struct loan_rate_change *changes;
+    /* The loan's earlier end dates, which supplementary agreements have postponed. */
+    int32_t                 *postponed_ends;
+    int32_t                  bankruptcy_on;
+
+    size_t            notes_n;
+    struct loan_note *notes;
+    /* a note is in default, but no claim can be calculated for it */
+    bool              is_undecided;
+
+    size_t                          reports_n;
+    struct stored_screening_report *reports;
+    /* A screening result or a text did not fit into the arena. */
+    bool                            is_full;
+};
+
+/* One reported screening problem. Reports with the same code and loan note are merged: the first
+ * one's message texts are kept, and all their records are listed. */
+struct reported_screening_problem {
+    const struct loan_note  *note;
+    const struct loan_entry *record;
+    struct bytes             message_args[LOAN_FILLS_MAX];
+};
+#define LOAN_REPORT(c, code, ...)                                                                  \
+    loan_report_screening_problem((c), SCREENING_LOAN_##code,                                      \
+                                  &(struct reported_screening_problem){__VA_ARGS__})
+void loan_report_screening_problem(struct loan_calculation *c, enum screening_finding_code code,
+                                   const struct reported_screening_problem *problem);
+enum gz_err  loan_list_screening_results(struct loan_calculation *c, struct loan_calc_result *out);
+/* Moves the text in c->scratch to the arena. `write_result` is the result of writing that text. */
+struct bytes loan_move_scratch_text_to_arena(struct loan_calculation *c, enum gz_err write_result);
+struct bytes loan_format_yuan(struct loan_calculation *c, int64_t amount);
+struct bytes loan_format_day(struct loan_calculation *c, int32_t day);
+
+/* --- calculation steps for the whole loan ----------------------------------------------------- */
+/* Runs a loan's steps on a fresh state. It is rerun with more memory if the arena is too small. */
+typedef enum gz_err (*loan_calculation_steps)(struct loan_calculation *c, void *out);
+enum gz_err  loan_calculate_in_growing_arena(const struct loan_calc_input *q, struct buf *memory,
+                                             loan_calculation_steps steps, void *out,
+                                             const char **why);
+enum gz_err  loan_parse_and_group_records(struct loan_calculation *c);
+enum gz_err  loan_read_contract(struct loan_calculation *c);
+/* Whether a notice or status record names the borrower or nobody. If another party has the same
+ * name, the record must also have the borrower's identity number or credit code. */
+bool         loan_record_is_about_borrower(struct loan_calculation *c, const struct loan_entry *e);
+enum gz_err  loan_create_notes_from_drawdowns(struct loan_calculation *c,
+                                              /* GZ_LIMIT: there are more than notes_max notes */
+                                              size_t                   notes_max);
+void         loan_assign_records_to_notes(struct loan_calculation *c);
+/* Whether the record is valid for the claim, and concerns this loan note or all notes. */
+bool         loan_entry_applies_to_note(const struct loan_entry *e, const struct loan_note *n);
+enum gz_err  loan_select_entries_for_note(struct loan_calculation *c, enum loan_record_kind kind,
+                                          const struct loan_note         *n,
+                                          struct parsed_loan_record_list *out);
+struct bytes loan_normalise_document_number(struct loan_calculation *c, struct bytes number);
+void         loan_apply_status_records(struct loan_calculation *c);
+
+/* --- calculation steps for each loan note ----------------------------------------------------- */
+enum gz_err note_load_repayments(struct loan_calculation *c, struct loan_note *n);
+enum gz_err note_load_repayment_plans(struct loan_calculation *c, struct loan_note *n);
+enum gz_err note_compute_interest(struct loan_calculation *c, struct loan_note *n);
+/* Returns the rounded interest on `principal` from `from` to the day before `to`. */
+int64_t     note_accrue_interest(const struct value_timeline *principal,
+                                 const struct value_timeline *rates, int32_t from, int32_t to,
+                                 int year_days);
+
+/* A note's arrears at the end of a day. */
+struct note_arrears {
+    /* The day since which the arrears exceed the rounding tolerance, or LOAN_NEVER */
+    int32_t since;
+    int64_t principal, interest; /* the amounts that are due and unpaid */
+    /* The interest repaid since the last day without arrears, plus any overpaid on that day. */
+    int64_t interest_repaid;
+};
+void                note_find_default(struct loan_calculation *c, struct loan_note *n);
+struct note_arrears note_arrears_on(const struct loan_note *n, int32_t accelerated_on, int32_t day);
+/* Returns the first day after today on which the note may be in default, or LOAN_NEVER. */
+int32_t note_next_possible_default_day(struct loan_calculation *c, const struct loan_note *n);
+
+/* Calculates the claim on a loan note, stores it in the note, and decides whether to sue on it. */
+enum gz_err  note_calculate_claim(struct loan_calculation *c, struct loan_note *n);
+/* Recalculates the claim on a loan note that the bank will sue on, up to the day `cutoff`. */
+enum gz_err  note_recalculate_claim_to_cutoff(struct loan_calculation *c, const struct loan_note *n,
+                                              int32_t cutoff, struct loan_sums *out);
+/* Returns the recorded repayment method: the drawdown's, or else the contract's. */
+struct bytes note_recorded_repayment_method(const struct loan_calculation *c,
+                                            const struct loan_note        *n);
+enum gz_err  note_infer_repayment_method(struct loan_calculation *c, struct loan_note *n);
+enum gz_err  note_compare_with_bank_balances(struct loan_calculation *c, struct loan_note *n);
+/* Warns staff of signs that records are missing for a loan note on which the bank will sue. */
+void         note_report_data_warnings(struct loan_calculation *c, const struct loan_note *n);

@@ -1,0 +1,361 @@
+#include "litigation/loan/loan_events_from_records.h"
+
+#include "litigation/loan/loan_calculation_state.h"
+#include "litigation/repayment_method_wording.h"
+
+struct event_deriver {
+    /* The loan's calculation. It is dated tomorrow, so that today's records are included. */
+    struct loan_calculation *calculation;
+    int32_t                  today;
+    struct bytes             contract_no;
+    size_t                   cap;
+    struct derived_events    derived;
+};
+
+static void add_derived_event(struct event_deriver *x, struct derived_event event)
+{
+    struct derived_events *derived = &x->derived;
+    if (derived->n == x->cap) {
+        const size_t          cap = 2 * x->cap + 16;
+        struct derived_event *events = arena_array(x->calculation->arena, cap, sizeof *events);
+        x->calculation->is_full |= events == NULL;
+        if (events == NULL) return;
+        if (derived->n > 0) memcpy(events, derived->events, derived->n * sizeof *events);
+        derived->events = events;
+        x->cap = cap;
+    }
+    derived->events[derived->n++] = event;
+}
+#define ADD_DERIVED(x, constant, n, ...)                                                           \
+    add_derived_event(                                                                             \
+        (x), (struct derived_event){.kind = EVENT_##constant, .note = (n)->no, __VA_ARGS__})
+
+static void set_earliest_recheck_day(struct event_deriver *x, int32_t day)
+{
+    if (day > x->today && day < x->derived.recheck_on) x->derived.recheck_on = day;
+}
+
+static bool notice_was_delivered(const struct loan_entry *notice)
+{
+    return loan_entry_text_is(notice, LOAN_DELIVERY, "已送达") ||
+           loan_entry_text_is(notice, LOAN_DELIVERY, "已签收");
+}
+
+/* Whether the record concerns this loan note. Records cannot be assigned to a note whose drawdown
+ * is unreadable, so for an unassigned record the note number is compared directly. */
+static bool record_concerns_loan_note(struct loan_calculation *c, const struct loan_entry *e,
+                                      const struct loan_note *n)
+{
+    if (loan_entry_applies_to_note(e, n)) return true;
+    return e->use == LOAN_USE_UNMATCHED &&
+           bytes_eq(loan_normalise_document_number(c, loan_entry_text(e, LOAN_NOTE_NO)),
+                    n->normalised_no);
+}
+
+/* --- adding events for a loan note's drawdown and changes of maturity ------------------------- */
+
+/* Returns the loan note's maturity under one of its repayment plans. Principal that the first plan
+ * does not cover is due at the end of the drawdown's term. */
+static int32_t maturity_under_plan(const struct loan_note *n, size_t plan_index)
+{
+    const struct loan_repayment_plan *plan = &n->plans[plan_index];
+    const int32_t                     last = plan->rows[plan->n - 1].due;
+    const int32_t                     end = loan_entry_day(n->drawdown, LOAN_TERM_END);
+    int64_t                           rest = n->drawn;
+    if (plan_index + 1 == n->plans_n) return n->maturity;
+    for (size_t i = 0; i < plan->n; i++) rest -= plan->rows[i].principal;
+    return plan_index == 0 && rest > LOAN_LITTLE_FEN && end > last ? end : last;
+}
+
+/* Adds an EVENT_EXTENDED for each supplementary agreement that extends the loan note and is dated
+ * from `from` to the day before `to`. An agreement extends a note only if the note was due at the
+ * end of the contract's term. */
+static void add_extension_agreement_events(struct event_deriver *x, const struct loan_note *n,
+                                           int32_t from, int32_t to, int32_t *maturity)
+{
+    const struct parsed_loan_record_list *all =
+        &x->calculation->entries_by_kind[LOAN_KIND_CONTRACT];
+    int32_t end = 0;
+    for (size_t i = 0; i < all->n && all->list[i]->day < to; i++) {
+        const struct loan_entry *e = all->list[i];
+        const int32_t            agreed = loan_entry_day(e, LOAN_TERM_END);
+        if (e->use != LOAN_USE_COUNTS) continue;
+        if (end > 0 && e->day >= from && end == *maturity && agreed > end) {
+            ADD_DERIVED(x, EXTENDED, n, .on = e->day, .until = agreed);
+            *maturity = agreed;
+        }
+        end = agreed;
+    }
+}
+
+/* Adds events for the note's drawdown and each change of its maturity, and returns the last
+ * maturity. A plan that brings the maturity forward is included too; otherwise the limitation
+ * period would be counted from too late a day. */
+static int32_t add_drawdown_and_maturity_events(struct event_deriver *x, const struct loan_note *n)
+{
+    int32_t maturity = n->plans_n > 0 ? maturity_under_plan(n, 0) : n->maturity, from = n->drawn_on;
+    ADD_DERIVED(x, LENT, n, .on = n->drawn_on, .until = maturity);
+    for (size_t i = 1; i < n->plans_n; i++) {
+        const int32_t day = n->plans[i].day > from ? n->plans[i].day : from;
+        const int32_t planned = maturity_under_plan(n, i);
+        add_extension_agreement_events(x, n, from, day, &maturity);
+        if (planned != maturity) ADD_DERIVED(x, EXTENDED, n, .on = day, .until = planned);
+        maturity = planned;
+        from = day;
+    }
+    add_extension_agreement_events(x, n, from, LOAN_NEVER, &maturity);
+    return maturity;
+}
+
+/* Adds an event for every delivered acceleration notice, so that the deadline rules can choose the
+ * one that counts. This is needed if the claim calculation does not know the loan note's real
+ * maturity. */
+static void add_acceleration_notice_events(struct event_deriver *x, const struct loan_note *n)
+{
+    const struct parsed_loan_record_list *notices =
+        &x->calculation->entries_by_kind[LOAN_KIND_NOTICE];
+    for (size_t i = 0; i < notices->n; i++) {
+        const struct loan_entry *e = notices->list[i];
+        if (loan_entry_is_acceleration(e) && notice_was_delivered(e) &&
+            record_concerns_loan_note(x->calculation, e, n) &&
+            loan_record_is_about_borrower(x->calculation, e))
+            ADD_DERIVED(x, CALLED, n, .on = loan_entry_day(e, LOAN_DELIVERED_AT));
+    }
+}
+
+/* --- adding events for a loan note's default and payoff --------------------------------------- */
+
+static int32_t find_bank_stated_default_day(struct loan_calculation *c, const struct loan_note *n)
+{
+    int32_t first = LOAN_NEVER;
+    for (const struct loan_entry *e = c->entries; e < c->entries + c->input->records_n; e++) {
+        if (!loan_entry_has_field(e, LOAN_OVERDUE_SINCE) || !record_concerns_loan_note(c, e, n))
+            continue;
+        const int32_t day = loan_entry_day(e, LOAN_OVERDUE_SINCE);
+        if (day < first && (e->note == n || day >= n->drawn_on)) first = day;
+    }
+    return first;
+}
+
+/* Returns the day on which the bank recorded the loan note as paid off (结清), or LOAN_NEVER. A
+ * status record without a note number does not cover a note that was drawn after it. */
+static int32_t find_bank_stated_payoff_day(struct loan_calculation *c, const struct loan_note *n)
+{
+    const struct parsed_loan_record_list *all = &c->entries_by_kind[LOAN_KIND_STATUS];
+    for (size_t i = 0; i < all->n; i++) {
+        const struct loan_entry *e = all->list[i];
+        if (loan_entry_text_is(e, LOAN_STATUS, "结清") && e->day >= n->drawn_on &&
+            record_concerns_loan_note(c, e, n))
+            return e->day;
+    }
+    return LOAN_NEVER;
+}
+
+/* Adds the events for a loan note's missed payment and its full repayment. An amount due today is
+ * not missed yet. */
+static void add_default_and_payoff_events(struct event_deriver *x, const struct loan_note *n,
+                                          int32_t missed_on, int32_t repaid_on)
+{
+    const int32_t recorded = find_bank_stated_payoff_day(x->calculation, n);
+    const int32_t settled_on = recorded < repaid_on ? recorded : repaid_on;
+    if (missed_on < x->today && missed_on <= settled_on) ADD_DERIVED(x, MISSED, n, .on = missed_on);
+    if (missed_on != LOAN_NEVER) set_earliest_recheck_day(x, missed_on + 1);
+    if (settled_on != LOAN_NEVER) ADD_DERIVED(x, SETTLED, n, .on = settled_on);
+}
+
+/* Whether an accelerated note has been paid off. The plan still shows interest for the days after
+ * the acceleration, but penalty interest replaced it, so that part of the arrears is ignored. */
+static bool is_paid_after_acceleration(const struct loan_calculation *c, const struct loan_note *n)
+{
+    if (n->acceleration == NULL || n->overdue_since == LOAN_NEVER ||
+        n->drawn - value_timeline_value_on_day(&n->repaid, n->overdue_since - 1) > LOAN_LITTLE_FEN)
+        return false;
+    const int64_t lacking = note_arrears_on(n, n->accelerated_on, c->day - 1).interest;
+    return lacking - note_accrue_interest(&n->bearing_principal, &n->rates, n->accelerated_on,
+                                          n->maturity, n->day_base) <=
+           LOAN_LITTLE_FEN;
+}
+
+/* Sets *out to the loan note's default date, or LOAN_NEVER. Arrears that are too small to sue on do
+ * not count as a default. Arrears for which no claim can be calculated do count. */
+static enum gz_err calculate_note_default_day(struct loan_calculation *c, struct loan_note *n,
+                                              int32_t *out)
+{
+    TRY(note_compute_interest(c, n));
+    note_find_default(c, n);
+    c->is_undecided = false;
+    c->too_large = NULL;
+    const enum gz_err e = note_calculate_claim(c, n);
+    if (e == GZ_MEMORY) return e;
+    const bool is_owed = e != GZ_OK || c->is_undecided || n->is_sued;
+    *out = is_owed && !is_paid_after_acceleration(c, n) ? n->overdue_since : LOAN_NEVER;
+    return GZ_OK;
+}
+
+static int32_t find_fully_repaid_day(const struct loan_note *n)
+{
+    if (n->payments_n == 0) return LOAN_NEVER;
+    const struct loan_entry *last = n->payments[n->payments_n - 1];
+    const bool               is_left =
+        n->drawn - value_timeline_value_on_day(&n->repaid, last->day) > LOAN_LITTLE_FEN;
+    const bool is_mere_rest = n->overdue_since != LOAN_NEVER &&
+                              loan_entry_has_field(last, LOAN_BALANCE) &&
+                              loan_entry_numeric_value(last, LOAN_BALANCE) == 0;
+    return !is_left || is_mere_rest ? last->day : LOAN_NEVER;
+}
+
+static bool lacks_needed_repayment_plan(const struct loan_calculation *c, const struct loan_note *n)
+{
+    return n->plans_n == 0 &&
+           !bytes_eq(repayment_method_from_bank_text(note_recorded_repayment_method(c, n))
+                         .court_form_label,
+                     BYTES_LIT(REPAID_AT_ONCE));
+}
+
+static enum gz_err add_events_of_loan_note(struct event_deriver *x, struct loan_note *n)
+{
+    int32_t missed_on = LOAN_NEVER;
+    TRY(note_load_repayments(x->calculation, n));
+    TRY(note_load_repayment_plans(x->calculation, n));
+    TRY(calculate_note_default_day(x->calculation, n, &missed_on));
+    if (add_drawdown_and_maturity_events(x, n) > n->maturity) add_acceleration_notice_events(x, n);
+    else if (n->acceleration != NULL) ADD_DERIVED(x, CALLED, n, .on = n->accelerated_on);
+    const int32_t repaid_on = missed_on == LOAN_NEVER ? find_fully_repaid_day(n) : LOAN_NEVER;
+    if (repaid_on == LOAN_NEVER && lacks_needed_repayment_plan(x->calculation, n)) {
+        const int32_t recorded = find_bank_stated_default_day(x->calculation, n);
+        if (recorded < missed_on) missed_on = recorded;
+    }
+    if (missed_on == LOAN_NEVER)
+        set_earliest_recheck_day(x, note_next_possible_default_day(x->calculation, n));
+    add_default_and_payoff_events(x, n, missed_on, repaid_on);
+    return GZ_OK;
+}
+
+/* --- adding events for loan notes whose claim cannot be calculated ---------------------------- */
+
+/* Adds the events of a loan note that cannot be calculated. They are taken from the single record
+ * `e`: an unreadable drawdown, or the contract of a loan without drawdowns. */
+static void add_note_events_from_single_record(struct event_deriver *x, const struct loan_entry *e,
+                                               struct bytes note_number)
+{
+    const int32_t          end = (int32_t)loan_entry_numeric_value(e, LOAN_TERM_END);
+    const struct loan_note n = {.no = note_number,
+                                .normalised_no =
+                                    loan_normalise_document_number(x->calculation, note_number),
+                                .drawn_on = e->day > 0 ? e->day : end,
+                                .maturity = end};
+    if (note_number.n == 0 || n.drawn_on == 0) return;
+    const int32_t maturity = add_drawdown_and_maturity_events(x, &n),
+                  recorded = find_bank_stated_default_day(x->calculation, &n);
+    add_acceleration_notice_events(x, &n);
+    add_default_and_payoff_events(
+        x, &n, recorded == LOAN_NEVER && maturity > 0 ? maturity : recorded, LOAN_NEVER);
+}
+
+static bool has_drawdown_event_for_note(const struct event_deriver *x, struct bytes no)
+{
+    const struct bytes folded = loan_normalise_document_number(x->calculation, no);
+    for (size_t i = 0; i < x->derived.n; i++) {
+        const struct derived_event *t = &x->derived.events[i];
+        if (t->kind == EVENT_LENT &&
+            bytes_eq(loan_normalise_document_number(x->calculation, t->note), folded))
+            return true;
+    }
+    return false;
+}
+
+static void add_events_of_unreadable_drawdowns(struct event_deriver *x)
+{
+    const struct parsed_loan_record_list *contracts =
+        &x->calculation->entries_by_kind[LOAN_KIND_CONTRACT];
+    const struct loan_entry *contract = contracts->n > 0 ? contracts->list[0] : NULL;
+    for (size_t i = 0; i < x->calculation->input->records_n; i++) {
+        const struct loan_entry *e = &x->calculation->entries[i];
+        const struct bytes       no = loan_entry_text(e, LOAN_NOTE_NO);
+        if (e->use != LOAN_USE_UNREADABLE) continue;
+        if (e->kind == LOAN_KIND_CONTRACT && contract == NULL) contract = e;
+        if (e->kind == LOAN_KIND_DRAWDOWN && !has_drawdown_event_for_note(x, no))
+            add_note_events_from_single_record(x, e, no);
+    }
+    if (x->derived.n == 0 && contract != NULL)
+        add_note_events_from_single_record(x, contract, x->contract_no);
+}
+
+/* --- adding events for payment demands and repayments ----------------------------------------- */
+
+/* Adds the event for a demand for payment. A notice that names an unknown loan note counts as an
+ * unproved demand on all notes. */
+static void add_payment_demand_event(struct event_deriver *x, const struct loan_entry *e)
+{
+    const int32_t day = loan_entry_day(e, LOAN_DELIVERED_AT);
+    if (loan_entry_text_is(e, LOAN_DELIVERY, "无人接听")) return;
+    if (loan_entry_is_acceleration(e)) set_earliest_recheck_day(x, day);
+    add_derived_event(x, (struct derived_event){
+                             .kind = EVENT_DEMAND,
+                             .on = day,
+                             .note = e->note != NULL ? e->note->no : (struct bytes){0},
+                             .is_delivered = notice_was_delivered(e) && e->use == LOAN_USE_COUNTS,
+                             .entry = e});
+}
+
+/* Adds the event for a repayment. A waiver by the bank (减免) is skipped: it is not a debtor's
+ * payment, so it restarts no limitation period. */
+static void add_repayment_event(struct event_deriver *x, const struct loan_entry *e)
+{
+    if (e->use == LOAN_USE_AFTER_CALCULATION_DATE) set_earliest_recheck_day(x, e->day);
+    if (e->use != LOAN_USE_COUNTS || loan_entry_has_field(e, LOAN_REVERSES) ||
+        loan_entry_text_is(e, LOAN_CHANNEL, "减免") ||
+        loan_sums_total(loan_sums_of_repayment(e)) == 0)
+        return;
+    add_derived_event(
+        x, (struct derived_event){.kind = EVENT_PAID,
+                                  .on = e->day,
+                                  .note = e->note != NULL ? e->note->no : (struct bytes){0},
+                                  .entry = e});
+}
+
+static void add_demand_repayment_bankruptcy_events(struct event_deriver *x)
+{
+    for (size_t i = 0; i < x->calculation->input->records_n; i++) {
+        const struct loan_entry *e = &x->calculation->entries[i];
+        if (e->use == LOAN_USE_UNREADABLE) continue;
+        if (e->kind == LOAN_KIND_NOTICE) add_payment_demand_event(x, e);
+        if (e->kind == LOAN_KIND_REPAYMENT) add_repayment_event(x, e);
+        if (loan_entry_text_is(e, LOAN_STATUS, "破产受理"))
+            add_derived_event(
+                x, (struct derived_event){.kind = EVENT_BANKRUPTCY, .on = e->day, .entry = e});
+    }
+}
+
+/* --- deriving all events of a loan ------------------------------------------------------------ */
+
+static enum gz_err derive_events(struct loan_calculation *c, void *deriver)
+{
+    struct event_deriver *x = deriver;
+    *x = (struct event_deriver){.calculation = c,
+                                .today = c->day++,
+                                .contract_no = x->contract_no,
+                                .derived.recheck_on = LOAN_NEVER};
+    TRY(loan_parse_and_group_records(c));
+    TRY(loan_read_contract(c));
+    /* If the loan has no contract, give the empty c->contract a record kind without fields, so that
+     * every contract term reads as absent. */
+    if (c->contract.record == NULL) c->contract.kind = LOAN_KINDS;
+    TRY(loan_create_notes_from_drawdowns(c, SIZE_MAX));
+    if (c->notes_n > 0) loan_assign_records_to_notes(c);
+    loan_apply_status_records(c);
+    for (size_t i = 0; i < c->notes_n; i++) TRY(add_events_of_loan_note(x, &c->notes[i]));
+    add_events_of_unreadable_drawdowns(x);
+    add_demand_repayment_bankruptcy_events(x);
+    return GZ_OK;
+}
+
+enum gz_err derived_events_find(const struct loan_calc_input *q, struct bytes contract_no,
+                                struct buf *memory, struct derived_events *out)
+{
+    struct event_deriver x = {.contract_no = contract_no};
+    const char          *why;
+    TRY(loan_calculate_in_growing_arena(q, memory, derive_events, &x, &why));
+    *out = x.derived;
+    return GZ_OK;
+}

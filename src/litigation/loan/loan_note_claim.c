@@ -1,0 +1,260 @@
+/* Builds the claim calculation's input (loan_claim_calculation.h) for a note in default, and
+ * decides whether to sue on the note. */
+#include "litigation/loan_claim_calculation.h"
+#include "litigation/loan/loan_calculation_state.h"
+
+enum {
+    /* If the bank's own balance for a loan note is zero, no suit is filed for a claim below this
+     * amount. */
+    REST_OF_SETTLED_FEN = 100 * 100,
+    SURCHARGE_ROUNDING_PPM = 50, /* the rounding error of a penalty rate with two decimals */
+    PER_CENT = 100,
+};
+
+/* Returns the claim's first day of interest. All interest before that day was due and paid. */
+static int32_t find_first_unpaid_interest_day(const struct loan_note *n)
+{
+    int32_t from = n->drawn_on;
+    for (size_t i = 0; i < n->rows_n && n->rows[i].adjusted_due < n->overdue_since; i++)
+        if (n->rows[i].interest > 0) from = n->rows[i].due;
+    return from;
+}
+
+/* Sets the claim's penalty rate. A rate that equals the contract rate plus a whole-percent
+ * surcharge follows changes of the contract rate, as the usual clause says. Any other stays
+ * fixed. */
+static void set_claim_penalty_rate(struct loan_calculation *c, struct loan_note *n)
+{
+    const int64_t recorded = loan_entry_numeric_value(&c->contract, LOAN_PENALTY_RATE);
+    const int64_t upon = c->penalty_base_rate, has_changed = n->rates.n > 1;
+    if (!loan_entry_has_field(&c->contract, LOAN_PENALTY_RATE)) {
+        LOAN_REPORT(c, PENALTY, 0);
+        return;
+    }
+    const exact   above = (exact)(recorded - upon) * PER_CENT;
+    const int64_t nearest = above > 0 && upon > 0 ? (int64_t)divide_round_half_up(above, upon) : 0;
+    const int64_t surcharge = nearest < PER_CENT ? nearest : PER_CENT;
+    const int64_t gap = upon * (PER_CENT + surcharge) - recorded * PER_CENT;
+    if ((gap < 0 ? -gap : gap) <= has_changed * SURCHARGE_ROUNDING_PPM * PER_CENT) {
+        n->claim_input.penalty_surcharge_ppm = (int32_t)surcharge * (PPM / PER_CENT);
+        return;
+    }
+    n->claim_input.penalty_rate_ppm = (int32_t)recorded;
+    if (has_changed)
+        LOAN_REPORT(c, PENALTY_FIXED, .note = n,
+                    .message_args = {loan_entry_text(&c->contract, LOAN_PENALTY_RATE)});
+}
+
+static void set_claim_contract_terms(const struct loan_calculation *c, struct loan_note *n,
+                                     int32_t from)
+{
+    struct claim_loan_note  *q = &n->claim_input;
+    const struct loan_entry *contract = &c->contract;
+    q->annual_rate_ppm = (int32_t)value_timeline_value_on_day(&n->rates, from);
+    q->interest_from = date_of_days(from);
+    q->maturity = date_of_days(n->moved_maturity);
+    q->day_base = n->day_base;
+    q->months = n->by_months;
+    if (n->accelerated_on != LOAN_NEVER) q->accelerated_on = date_of_days(n->accelerated_on);
+    if (c->bankruptcy_on != LOAN_NEVER)
+        q->bankruptcy_on = date_of_days(c->bankruptcy_on > from ? c->bankruptcy_on : from);
+    if (loan_entry_text_is(contract, LOAN_COMPOUND_RULE, "不计收"))
+        q->compound_mode = COMPOUND_NONE;
+    if (loan_entry_text_is(contract, LOAN_ALLOCATION, "先本后息"))
+        q->allocation = ALLOCATION_PRINCIPAL_FIRST;
+    if (loan_entry_text_is(contract, LOAN_ALLOCATION, "逾期90天后先本后息"))
+        q->allocation = ALLOCATION_PRINCIPAL_FIRST_90;
+}
+
+/* --- listing the rate changes, instalments and payments for a claim's input ------------------- */
+
+static enum gz_err list_claim_rate_changes(struct loan_calculation *c, struct loan_note *n,
+                                           int32_t from)
+{
+    const size_t              first = value_timeline_period_index(&n->rates, from) + 1;
+    const size_t              end = value_timeline_period_index(&n->rates, c->day) + 1;
+    struct claim_rate_change *steps =
+        arena_array(c->arena, end > first ? end - first : 0, sizeof *steps);
+    if (steps == NULL) return GZ_MEMORY;
+    for (size_t i = first; i < end; i++)
+        steps[n->claim_input.rate_steps_n++] = (struct claim_rate_change){
+            date_of_days(n->rates.periods[i].first_day), (int32_t)n->rates.periods[i].value};
+    n->claim_input.rate_steps = steps;
+    return GZ_OK;
+}
+
+static enum gz_err list_interest_due_days(struct loan_calculation *c, struct loan_note *n,
+                                          int32_t from)
+{
+    struct interest_posting_date *days = arena_array(c->arena, n->rows_n, sizeof *days);
+    if (days == NULL) return GZ_MEMORY;
+    for (const struct loan_instalment *row = n->rows; row->due < n->maturity; row++)
+        if (row->interest > 0 && row->due > from && row->due <= c->day)
+            days[n->claim_input.pay_days_n++] = (struct interest_posting_date){
+                date_of_days(row->due), date_of_days(row->adjusted_due)};
+    n->claim_input.pay_days = days;
+    if (n->claim_input.pay_days_n == 0) n->claim_input.posting = POSTING_AT_MATURITY;
+    return GZ_OK;
+}
+
+/* Lists the instalments for the claim. Principal repaid early counts towards the next instalments,
+ * and a small earlier shortfall is added to the first. Instalments after the calculation date are
+ * listed too, because a suit shows them. */
+static enum gz_err list_claim_instalments(struct loan_calculation *c, struct loan_note *n)
+{
+    struct claim_instalment *list = arena_array(c->arena, n->rows_n, sizeof *list);
+    int64_t                  due = 0, listed = n->drawn - money_fen(n->claim_input.principal);
+    if (list == NULL) return GZ_MEMORY;
+    n->instalments_n = 0;
+    for (const struct loan_instalment *row = n->rows; row->adjusted_due < n->moved_maturity;
+         row++) {
+        due = due + row->principal < n->drawn ? due + row->principal : n->drawn;
+        if (row->adjusted_due < n->overdue_since || row->adjusted_due == row[1].adjusted_due ||
+            due <= listed)
+            continue;
+        /* After an acceleration, future instalments never fall due, so their dates are not moved
+         * off rest days. */
+        const bool is_overtaken = n->accelerated_on != LOAN_NEVER && row->due > c->day &&
+                                  (row == n->rows || row->due > row[-1].adjusted_due);
+        list[n->instalments_n++] = (struct claim_instalment){
+            date_of_days(is_overtaken ? row->due : row->adjusted_due), money_of_fen(due - listed)};
+        listed = due;
+        if (row->adjusted_due <= c->day) n->claim_input.schedule_n = n->instalments_n;
+    }
+    n->claim_input.schedule = list;
+    return GZ_OK;
+}
+
+/* Computes the interest that was prepaid at the time of default. Interest on principal that was
+ * repaid before the default is deducted, because the claim covers only the remaining principal. */
+static enum gz_err find_interest_prepaid_at_default(struct loan_calculation *c,
+                                                    const struct loan_note *n, int32_t from,
+                                                    int64_t *out)
+{
+    const int32_t         eve = n->overdue_since - 1;
+    const int64_t         left = value_timeline_value_on_day(&n->bearing_principal, eve);
+    struct value_timeline gone;
+    if (!value_timeline_init(&gone, n->bearing_principal.n, c->arena)) return GZ_MEMORY;
+    for (size_t i = 0;
+         i < n->bearing_principal.n && n->bearing_principal.periods[i].first_day <= eve; i++)
+        value_timeline_set_from_day(&gone, n->bearing_principal.periods[i].first_day,
+                                    n->bearing_principal.periods[i].value - left);
+    *out = note_arrears_on(n, n->accelerated_on, eve).interest_repaid -
+           note_accrue_interest(&gone, &n->rates, from, n->overdue_since, n->day_base);
+    return GZ_OK;
+}
+
+static enum gz_err list_payments_since_default(struct loan_calculation *c, struct loan_note *n,
+                                               int32_t from)
+{
+    struct claim_payment *list = arena_array(c->arena, n->payments_n + 1, sizeof *list);
+    int32_t               day = n->overdue_since;
+    int64_t               sum = 0;
+    if (list == NULL) return GZ_MEMORY;
+    TRY(find_interest_prepaid_at_default(c, n, from, &sum));
+    if (sum <= LOAN_LITTLE_FEN) sum = 0;
+    for (size_t i = 0; i <= n->payments_n; i++) {
+        const int32_t next = i < n->payments_n ? n->payments[i]->day : LOAN_NEVER;
+        if (next < n->overdue_since) continue;
+        if (next > day && sum > 0) {
+            list[n->claim_input.payments_n++] =
+                (struct claim_payment){date_of_days(day), money_of_fen(sum)};
+            sum = 0;
+        }
+        day = next;
+        if (i < n->payments_n) sum += loan_sums_total(loan_sums_of_repayment(n->payments[i]));
+    }
+    n->claim_input.payments = list;
+    return GZ_OK;
+}
+
+static enum gz_err check_claim_size_limits(struct loan_calculation      *c,
+                                           const struct claim_loan_note *note)
+{
+    if (note->pay_days_n > CLAIM_PAY_DAYS_MAX || note->schedule_n > CLAIM_INSTALMENTS_MAX)
+        c->too_large = "一笔借据逾期未还的超过400期，不能自动计算：请改由人工办理";
+    if (note->rate_steps_n > CLAIM_RATE_STEPS_MAX)
+        c->too_large = "一笔借据逾期后的利率调整超过400次，不能自动计算：请改由人工办理";
+    if (note->payments_n > CLAIM_PAYMENTS_MAX)
+        c->too_large = "一笔借据逾期后的还款超过1000天次，不能自动计算：请改由人工办理";
+    return c->too_large == NULL ? GZ_OK : GZ_LIMIT;
+}
+
+static enum gz_err build_note_claim_input(struct loan_calculation *c, struct loan_note *n)
+{
+    const int32_t from = find_first_unpaid_interest_day(n);
+    set_claim_contract_terms(c, n, from);
+    TRY(list_claim_rate_changes(c, n, from));
+    TRY(list_interest_due_days(c, n, from));
+    TRY(list_claim_instalments(c, n));
+    TRY(list_payments_since_default(c, n, from));
+    return check_claim_size_limits(c, &n->claim_input);
+}
+
+/* --- calculating the claim -------------------------------------------------------------------- */
+
+/* Calculates the claim on one loan note; the notes of a loan do not affect one another. The arena
+ * memory that the calculation uses is released afterwards. */
+static enum gz_err calculate_claim_on_note(struct loan_calculation *c, struct claim_loan_note note,
+                                           int32_t cutoff, struct loan_sums *out,
+                                           unsigned *warnings)
+{
+    struct arena             arena = *c->arena;
+    struct json_input_errors refusals = {.arena = &arena};
+    struct claim_result      r;
+    const struct claim_input in = {.notes_n = 1, .notes = &note, .cutoff = date_of_days(cutoff)};
+    while (note.payments_n > 0 && date_to_days(note.payments[note.payments_n - 1].date) >= cutoff)
+        note.payments_n--;
+    TRY(claim_calculate(&in, &refusals, &r));
+    if (r.total > INT64_MAX / LOAN_NOTES_MAX) return GZ_MALFORMED;
+    *out = (struct loan_sums){(int64_t)r.principal, (int64_t)r.interest, (int64_t)r.penalty,
+                              (int64_t)r.compound};
+    *warnings = r.warnings;
+    return GZ_OK;
+}
+
+enum gz_err note_recalculate_claim_to_cutoff(struct loan_calculation *c, const struct loan_note *n,
+                                             int32_t cutoff, struct loan_sums *out)
+{
+    unsigned warnings = 0;
+    return calculate_claim_on_note(c, n->claim_input, cutoff, out, &warnings);
+}
+
+static bool claim_reaches_minimum_to_sue(const struct loan_note *n)
+{
+    const struct loan_entry *newest = n->payments_n == 0 ? NULL : n->payments[n->payments_n - 1];
+    const bool is_settled_in_books = newest != NULL && n->written_off_on == LOAN_NEVER &&
+                                     loan_entry_has_field(newest, LOAN_BALANCE) &&
+                                     loan_entry_numeric_value(newest, LOAN_BALANCE) == 0;
+    return loan_sums_total(n->claimed) >=
+           (is_settled_in_books ? REST_OF_SETTLED_FEN : LOAN_LITTLE_FEN);
+}
+
+enum gz_err note_calculate_claim(struct loan_calculation *c, struct loan_note *n)
+{
+    unsigned warnings = 0;
+    if (n->overdue_since == LOAN_NEVER) return GZ_OK;
+    const int64_t principal =
+        n->drawn - value_timeline_value_on_day(&n->repaid, n->overdue_since - 1);
+    n->claim_input = claim_note_defaults;
+    n->claim_input.principal = money_of_fen(principal);
+    set_claim_penalty_rate(c, n);
+    if (principal <= LOAN_LITTLE_FEN) {
+        c->is_undecided = true;
+        LOAN_REPORT(c, ONLY_INTEREST, .note = n, .message_args = {n->no});
+        return GZ_OK;
+    }
+    TRY(build_note_claim_input(c, n));
+    const enum gz_err e =
+        calculate_claim_on_note(c, n->claim_input, c->day, &n->claimed, &warnings);
+    /* The loan note's data is inconsistent, such as a maturity before the drawdown. */
+    if (e == GZ_MALFORMED) {
+        c->is_undecided = true;
+        LOAN_REPORT(c, RECORD, .record = n->drawdown);
+        return GZ_OK;
+    }
+    TRY(e);
+    n->is_sued = claim_reaches_minimum_to_sue(n);
+    if (n->is_sued && (warnings & WARNING_NOT_DUE) != 0) LOAN_REPORT(c, NOT_DUE, 0);
+    return GZ_OK;
+}

@@ -1,0 +1,31 @@
+/* The rules that are checked before a loan is sued, with their display names and the input that
+ * each needs. Pure. */
+#pragma once
+#include "litigation/prefiling_screening_results.h"
+
+/* The inputs of the screening rules. If one is missing, the rules that need it report nothing,
+ * which does not mean that the loan passed. */
+enum screening_rule_input_flag {
+    BASIS_SUIT = 1 << 0, /* the data needed for a complaint; every rule needs this input */
+    /* The courts have countersigned all of the loan's records on the chain */
+    BASIS_RECORDS = 1 << 1,
+    BASIS_BALANCES = 1 << 2,  /* the bank's own balance for each loan note in the suit */
+    BASIS_NOTICE = 1 << 3,    /* a delivered reminder or acceleration notice */
+    BASIS_SIGNATURE = 1 << 4, /* the contract's electronic signature, with a trusted certificate */
+    BASIS_CLAUSE = 1 << 5,    /* the text of the dispute resolution clause */
+};
+
+/* One of the rules that are checked before a loan is sued, as shown to staff. A loan passes the
+ * rule if all its inputs are present and no finding belongs to its `group`. */
+struct screening_rule {
+    const char               *name, *passed_message;
+    enum screening_rule_group group;
+    unsigned required_inputs; /* a mask of enum screening_rule_input_flag; BASIS_SUIT is implied */
+    bool     is_for_guarantors; /* the rule applies only if the loan has guarantors */
+};
+/* Returns why the rule cannot be checked with the inputs in the mask `available_inputs`, or NULL if
+ * it can. */
+const char *screening_rule_missing_input_message(const struct screening_rule *rule,
+                                                 unsigned                     available_inputs);
+
+const struct screening_rule *screening_get_all_rules(size_t *n);

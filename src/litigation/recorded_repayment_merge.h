@@ -1,0 +1,66 @@
+/* The repayments that a court finds in the records of a sued loan. They are merged with the
+ * repayments that the judge has typed in, so that none is deducted twice. Pure. */
+#pragma once
+#include "litigation/recalculated_claim.h"
+
+enum { REPAYMENT_KEY_SIZE = 80 };
+
+enum repayment_relation_to_claim {
+    REPAYMENT_IN_COMPLAINT, /* the complaint has deducted the repayment */
+    REPAYMENT_OMITTED,      /* the complaint has not deducted the repayment (起诉状未计入) */
+    REPAYMENT_LATER,        /* repaid after the complaint's calculation date */
+};
+/* The API name, such as "omitted" */
+const char *repayment_relation_name(enum repayment_relation_to_claim relation);
+const char *repayment_relation_label(enum repayment_relation_to_claim kind);
+
+enum judge_ruling_on_repayment {
+    REPAYMENT_UNDECIDED, /* the judge has yet to decide whether to deduct the repayment */
+    REPAYMENT_COUNTED,   /* already deducted from the award, so the judge need not decide */
+    REPAYMENT_ADOPTED,
+    REPAYMENT_DECLINED,
+};
+/* The API name, such as "adopted" */
+const char *repayment_ruling_name(enum judge_ruling_on_repayment ruling);
+
+/* A repayment as the loan's records show it after corrections. Duplicate and reversed repayments
+ * are left out. */
+struct recorded_repayment {
+    /* A key made of the repayment's record, day and amount. If the day or amount is corrected, the
+     * key changes, so the judge's earlier decision on the repayment no longer applies. */
+    char                             key[REPAYMENT_KEY_SIZE];
+    struct claim_payment             paid;
+    enum repayment_relation_to_claim relation;
+    enum judge_ruling_on_repayment   ruling;
+    const char *reason;              /* why the judge declined to deduct the repayment; else NULL */
+    bool        is_entered_by_judge; /* the judge has also typed this repayment into the findings */
+};
+struct recorded_repayments {
+    struct recorded_repayment *all; /* sorted by day */
+    size_t                     n;
+};
+
+/* Merges a loan's recorded repayments into the judge's findings, so that none is deducted twice. If
+ * a repayment that the judge typed in matches records, it is replaced by them, and they count as
+ * accepted. A match is one record with the same day and amount, or several with the same day and
+ * total. All accepted records are then appended to *facts; any that do not fit become undecided
+ * again. */
+void repayments_merge_into_judge_findings(struct recorded_repayments    *recorded,
+                                          struct judge_findings_of_fact *facts);
+/* Whether the loan's records show the payment `paid`: as one record with its day and amount, or as
+ * several records of that day that add up to its amount. */
+bool recorded_repayments_contain(const struct recorded_repayments *recorded,
+                                 struct claim_payment              paid);
+
+struct repayment_total {
+    size_t       n;
+    struct money amount;
+};
+struct repayment_total recorded_repayments_total(const struct recorded_repayments *recorded,
+                                                 enum repayment_relation_to_claim  relation);
+
+/* Appends the number and total of repayments as Chinese text, such as "2 repayments after filing,
+ * 20,000.00 yuan in all". */
+enum gz_err repayment_total_append_chinese_text(struct repayment_total           total,
+                                                enum repayment_relation_to_claim relation,
+                                                struct buf                      *out);

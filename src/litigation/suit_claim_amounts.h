@@ -1,0 +1,87 @@
+/* The input and output of the claim calculation (`guzheng calc claim`), as far as a suit's
+ * documents use them. Also holds the totals and dates that are derived from the whole suit.
+ * Pure. */
+#pragma once
+#include "litigation/suit_data_model.h"
+
+struct suit_rate_step {
+    struct bytes at, annual_rate;
+    struct date  from;
+};
+struct suit_claim_note {
+    struct bytes             at, annual_rate, penalty_surcharge, penalty_rate, compound_mode;
+    struct date              interest_from, maturity, accelerated_on, cutoff, bankruptcy_on;
+    uint64_t                 day_base;
+    struct suit_struct_array rate_steps; /* list of suit_rate_step */
+};
+struct suit_claim {
+    struct bytes             at;
+    struct date              cutoff, bankruptcy_on;
+    struct suit_struct_array notes; /* list of suit_claim_note */
+};
+
+struct suit_result_note {
+    struct bytes at, penalty_rate, compound_rate;
+    struct money principal, interest, penalty, compound, overdue;
+};
+struct suit_step {
+    /* `formula` holds only the right side of the step's equation */
+    struct bytes at, kind, name, formula;
+    struct date  from, to, date;
+    uint64_t     note, days;
+    struct money amount; /* for a payment, the amount deducted, without a minus sign */
+    const struct suit_split {
+        struct bytes at;
+        struct money costs, interest, penalty, compound, principal;
+    } * split;
+};
+struct suit_warning {
+    struct bytes at, code;
+};
+struct suit_result {
+    struct bytes             at;
+    struct money             principal, interest, penalty, compound, costs, total;
+    struct suit_struct_array notes /* list of suit_result_note */,
+        warnings /* list of suit_warning */, steps /* the steps of the claim calculation */;
+};
+
+/* An amount that keeps bearing interest at one rate after the claim's last calculated day. */
+struct suit_interest_base {
+    struct bytes at, rate;
+    struct money base;
+};
+struct suit_guarantors { /* guarantors with the same terms, covered by one sentence of a document */
+    struct bytes             at, mode;
+    struct money             max;
+    struct suit_struct_array members; /* list of suit_party */
+};
+struct suit_succession { /* the successors of a dead, deregistered or merged debtor */
+    struct bytes             at, name, why;
+    struct date              on;
+    struct suit_struct_array heirs; /* list of suit_party */
+};
+struct suit_derived {
+    /* `estate` is the dead borrower's name, if all defendants sued as borrowers are that person's
+     * heirs. */
+    struct bytes                  at, estate;
+    struct date                   last; /* the last day for which the claim includes interest */
+    struct date                   next, first_drawn, last_maturity, accelerated_on;
+    /* interest is paid through this day; year 0: none was ever paid */
+    struct date                   paid_through;
+    uint64_t                      overdue_days, pages;
+    bool                          matured, rates_differ;
+    struct money                  interest; /* includes penalty and compound interest */
+    struct money                  drawn, paid_principal, paid_interest, costs_paid, costs_spent;
+    struct suit_struct_array      borrowers, guarantors, persons, firms; /* lists of suit_party */
+    /* The guarantors, grouped by equal terms (suit_guarantors items) */
+    struct suit_struct_array      guarantees;
+    /* The successors of former debtors (suit_succession items) */
+    struct suit_struct_array      successions;
+    /* The amounts that keep bearing penalty and compound interest, as arrays of
+     * suit_interest_base. */
+    struct suit_struct_array      later_penalty, later_compound;
+    /* The claimed costs, as steps of the claim calculation */
+    struct suit_struct_array      costs;
+    /* The first loan note's terms, which apply to the whole contract. */
+    const struct suit_claim_note *terms;
+};

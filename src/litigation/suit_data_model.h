@@ -1,0 +1,120 @@
+/* A suit's data: the fields of its JSON object (docs/dev/documents.md) and derived values.
+ * Documents (court_document_generator.h) and checks (suit_check_rules.h) read it. An absent text is
+ * empty, an absent date has the year 0, and an absent object is NULL. In each struct, `at` is the
+ * JSON pointer of its object. All memory is borrowed from an arena. Pure. */
+#pragma once
+#include "base/date.h"
+#include "base/money.h"
+#include "litigation/exhibit_kind.h"
+
+struct suit_struct_array { /* an array of structs; each use names their type */
+    const void *first;
+    size_t      n;
+};
+
+struct suit_person { /* a firm's head, a sole trader or a legal representative */
+    struct bytes at, name, employer, post, phone, id_number, people, address, residence;
+    bool         special; /* the representative has special powers (特别授权) */
+};
+struct suit_plaintiff {
+    struct bytes              at, name, address, registered, credit_code, type, ownership;
+    const struct suit_person *head;
+    const struct suit_service {
+        struct bytes at, address, receiver, phone, email;
+    } * service;
+    struct suit_struct_array agents; /* list of suit_person */
+};
+struct suit_guarantee {
+    struct bytes at, mode, title;
+    struct date  signed_on, demanded_on;
+    uint64_t     months;      /* 0: no guarantee period was agreed */
+    struct money max;         /* 0: no maximum amount */
+    bool         in_contract; /* the guarantee is a clause of the loan contract */
+};
+struct suit_party {
+    struct bytes at, role, kind, name, address, phone, id_number, people, employer, post, residence,
+        credit_code, registered, type, ownership, service_address, e_service,
+        label /* computed display name */,
+        /* An ID number with a wrong check digit, accepted because the ID document prints it so. */
+        as_printed;
+    bool is_contact_corrected; /* the phone or service address differs from the recorded one */
+    const struct suit_person    *head, *shop_operator; /* a firm's head; who runs a shop */
+    const struct suit_guarantee *guarantee;
+    const struct suit_predecessor {
+        struct bytes at, name, why;
+        struct date  on;
+    } * stands_for;
+    /* A natural person, or a shop without a trade name, which has its operator's details. */
+    bool                     is_person;
+    struct suit_struct_array things; /* list of suit_collateral_item: the party's collateral */
+};
+struct suit_contract {
+    struct bytes at, title, no, place, method, bp;
+    struct date  signed_on, from, to;
+    struct money amount;
+    bool         revolving;
+    const struct suit_clauses {
+        struct bytes at, rate, penalty, compound, acceleration, costs, service, guarantee;
+        const struct suit_jurisdiction {
+            struct bytes at, no, text;
+        } * jurisdiction;
+    } * clauses;
+};
+struct suit_collateral_item {
+    struct bytes at, owner, kind, object, registered;
+    struct date  signed_on, fixed_on;
+    struct money max;
+};
+struct suit_note {
+    struct bytes at, no;
+    struct date  drawn_on;
+    struct money amount;
+    const struct suit_paid {
+        struct bytes at;
+        struct money principal, interest;
+    } * paid;
+    const struct suit_claim_note  *claim;  /* the note's input to the claim calculation */
+    const struct suit_result_note *result; /* the note's calculated amounts */
+};
+struct suit_exhibit {
+    struct bytes at, kind, about, source, id, check, called, proves, annex;
+    struct bytes timing, timing_tone; /* text and colour for its recording delay */
+    struct date  on, happened_on, fixed_on;
+    bool         has_guarantee; /* a loan contract with a guarantee clause */
+    bool         is_made;       /* the exhibit was generated from records */
+    bool         is_copy;       /* the exhibit is a smaller copy of an oversized file */
+    uint64_t     file /* index among the record's files */, pages, number, first_page, last_page;
+    const struct suit_party *party;  /* the defendant that the exhibit is about, or NULL */
+    struct suit_struct_array things; /* the assets covered (suit_collateral_item) */
+};
+struct suit_books { /* the bank's book balances of a loan note, if they differ from the claim */
+    struct bytes at, no, reason;
+    struct date  as_of;
+    struct money principal, interest, difference;
+    bool         has_interest;
+};
+struct suit_facts {
+    struct bytes                 at, form, court, mediation;
+    struct date                  date, overdue_since, reminded_on;
+    const struct suit_plaintiff *plaintiff;
+    const struct suit_contract  *contract;
+    const struct suit_claim     *claim;
+    const struct suit_result    *result;
+    struct suit_struct_array     defendants /* suit_party */, collateral /* suit_collateral_item */;
+    struct suit_struct_array     notes /* suit_note */, evidence /* suit_exhibit, in list order */;
+    struct suit_struct_array books, earlier, annexes; /* book balances, earlier suits, annexes */
+    struct suit_struct_array own_facts, own_claims, own_remarks; /* text that staff wrote by hand */
+    const struct suit_preserved {
+        struct bytes at, court, case_no;
+        struct date  on;
+    } * preserved;
+    const struct suit_preserve {
+        struct bytes             at;
+        struct suit_struct_array property; /* the assets to be frozen (suit_word items) */
+    } * preserve;
+    struct suit_struct_array   supplement; /* replies to a request for more material */
+    const struct suit_derived *derived;
+};
+struct suit_word {
+    struct bytes at, text;
+};

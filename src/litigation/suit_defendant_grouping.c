@@ -1,0 +1,215 @@
+/* Fills in the derived fields of a suit's defendants, and groups the defendants as borrowers,
+ * guarantors and successors. */
+#include "litigation/namesake_party_labels.h"
+#include "litigation/suit_derived_values.h"
+
+static bool amounts_are_equal(struct money a, struct money b)
+{
+    return money_cmp(a, b) == 0;
+}
+
+static struct bytes credit_code_or_id_of_party(const struct suit_party *p)
+{
+    return p->credit_code.n > 0 ? p->credit_code : p->id_number;
+}
+
+bool suit_party_has_name_or_label(const struct suit_party *p, struct bytes text)
+{
+    return bytes_eq(p->name, text) ||
+           party_label_matches(text, p->name, credit_code_or_id_of_party(p));
+}
+
+size_t suit_count_parties_with_name(const struct suit_facts *s, struct bytes text)
+{
+    const struct suit_party *all = s->defendants.first;
+    size_t                   n = 0;
+    for (size_t i = 0; i < s->defendants.n; i++) n += suit_party_has_name_or_label(&all[i], text);
+    return n;
+}
+
+static enum gz_err set_party_display_label(struct arena *arena, const struct suit_facts *s,
+                                           struct suit_party *p)
+{
+    const struct suit_party    *all = s->defendants.first;
+    struct namesake_label_input own = {p->name, credit_code_or_id_of_party(p), 0};
+    for (size_t i = 0; i < s->defendants.n; i++)
+        namesake_extend_suffix_until_distinct(&own, all[i].name,
+                                              credit_code_or_id_of_party(&all[i]));
+    const struct party_namesake_suffix mark = party_namesake_suffix_of(&own);
+    const size_t                       n = strlen(mark.text);
+    p->label = p->name;
+    if (n == 0) return GZ_OK;
+    uint8_t *label = arena_alloc(arena, p->name.n + n + 1);
+    if (label == NULL) return GZ_MEMORY;
+    memcpy(label, p->name.p, p->name.n);
+    memcpy(label + p->name.n, mark.text, n + 1);
+    p->label = (struct bytes){label, p->name.n + n};
+    return GZ_OK;
+}
+
+static enum gz_err collect_collateral_of_party(struct arena *arena, const struct suit_facts *s,
+                                               struct suit_party *p)
+{
+    const struct suit_collateral_item *from = s->collateral.first;
+    struct suit_collateral_item       *assets = arena_array(arena, s->collateral.n, sizeof *assets);
+    if (assets == NULL) return GZ_MEMORY;
+    p->things = (struct suit_struct_array){assets, 0};
+    for (size_t i = 0; i < s->collateral.n; i++)
+        if (suit_party_has_name_or_label(p, from[i].owner) &&
+            suit_count_parties_with_name(s, from[i].owner) == 1)
+            assets[p->things.n++] = from[i];
+    return GZ_OK;
+}
+
+/* LAW 民诉解释#59: if a sole proprietorship's licence has no trade name, its proprietor is the
+ * defendant. */
+static void replace_business_with_proprietor(struct suit_party *p)
+{
+    p->is_person = true;
+    p->name = p->shop_operator->name;
+    p->id_number = p->shop_operator->id_number;
+    p->people = p->shop_operator->people;
+    p->address = p->shop_operator->address;
+}
+
+static enum gz_err fill_derived_defendant_fields(struct arena *arena, struct suit_facts *s)
+{
+    const struct suit_party *from = s->defendants.first;
+    struct suit_party       *parties = arena_array(arena, s->defendants.n, sizeof *parties);
+    if (parties == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < s->defendants.n; i++) {
+        struct suit_party *p = &parties[i];
+        *p = from[i];
+        p->is_person = bytes_eq(p->kind, BYTES_LIT("person"));
+        if (p->name.n == 0 && p->shop_operator != NULL) replace_business_with_proprietor(p);
+    }
+    s->defendants.first = parties;
+    for (size_t i = 0; i < s->defendants.n; i++) {
+        TRY(set_party_display_label(arena, s, &parties[i]));
+        TRY(collect_collateral_of_party(arena, s, &parties[i]));
+    }
+    return GZ_OK;
+}
+
+/* --- grouping the defendants ------------------------------------------------------------------ */
+
+static bool is_borrower(const struct suit_party *p)
+{
+    return bytes_eq(p->role, BYTES_LIT("borrower"));
+}
+static bool is_guarantor(const struct suit_party *p)
+{
+    return p->guarantee != NULL;
+}
+static bool is_natural_person(const struct suit_party *p)
+{
+    return p->is_person;
+}
+static bool is_firm(const struct suit_party *p)
+{
+    return !p->is_person;
+}
+
+static enum gz_err filter_defendants(struct arena *arena, const struct suit_facts *s,
+                                     bool (*is_wanted)(const struct suit_party *),
+                                     struct suit_struct_array *out)
+{
+    const struct suit_party *from = s->defendants.first;
+    struct suit_party       *list = arena_array(arena, s->defendants.n, sizeof *list);
+    if (list == NULL) return GZ_MEMORY;
+    *out = (struct suit_struct_array){list, 0};
+    for (size_t i = 0; i < s->defendants.n; i++)
+        if (is_wanted(&from[i])) list[out->n++] = from[i];
+    return GZ_OK;
+}
+
+/* Appends the party `p` to `members`. On first use, allocates the array *storage with space for
+ * `capacity` parties. */
+static enum gz_err append_party_to_group(struct arena *arena, const struct suit_party *p,
+                                         size_t capacity, struct suit_struct_array *members,
+                                         struct suit_party **storage)
+{
+    if (*storage == NULL) *storage = arena_array(arena, capacity, sizeof **storage);
+    if (*storage == NULL) return GZ_MEMORY;
+    (*storage)[members->n++] = *p;
+    members->first = *storage;
+    return GZ_OK;
+}
+
+static enum gz_err group_guarantors_by_terms(struct arena *arena, struct suit_derived *d)
+{
+    const struct suit_party *from = d->guarantors.first;
+    const size_t             n = d->guarantors.n;
+    struct suit_guarantors  *groups = arena_array(arena, n, sizeof *groups);
+    struct suit_party      **storage = arena_array(arena, n, sizeof *storage);
+    if (groups == NULL || storage == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < n; i++) {
+        const struct suit_guarantee *g = from[i].guarantee;
+        size_t                       k = 0;
+        while (k < d->guarantees.n &&
+               (!bytes_eq(groups[k].mode, g->mode) || !amounts_are_equal(groups[k].max, g->max)))
+            k++;
+        if (k == d->guarantees.n) d->guarantees.n++;
+        groups[k].at = g->at;
+        groups[k].mode = g->mode;
+        groups[k].max = g->max;
+        TRY(append_party_to_group(arena, &from[i], n, &groups[k].members, &storage[k]));
+    }
+    d->guarantees.first = groups;
+    return GZ_OK;
+}
+
+static enum gz_err group_successors_by_debtor(struct arena *arena, const struct suit_facts *s,
+                                              struct suit_derived *d)
+{
+    const struct suit_party *from = s->defendants.first;
+    const size_t             n = s->defendants.n;
+    struct suit_succession  *groups = arena_array(arena, n, sizeof *groups);
+    struct suit_party      **storage = arena_array(arena, n, sizeof *storage);
+    if (groups == NULL || storage == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < n; i++) {
+        const struct suit_predecessor *old = from[i].stands_for;
+        size_t                         k = 0;
+        if (old == NULL) continue;
+        while (k < d->successions.n &&
+               (!bytes_eq(groups[k].name, old->name) || !bytes_eq(groups[k].why, old->why)))
+            k++;
+        if (k == d->successions.n) {
+            d->successions.n++;
+            groups[k] = (struct suit_succession){old->at, old->name, old->why, old->on, {0}};
+        }
+        TRY(append_party_to_group(arena, &from[i], n, &groups[k].heirs, &storage[k]));
+    }
+    d->successions.first = groups;
+    return GZ_OK;
+}
+
+/* Returns the name of the dead borrower if all defendants sued as borrowers are that person's
+ * heirs, else an empty text. A document can then describe them all in one phrase. LAW 民法典#1161:
+ * heirs are liable up to what they inherit. */
+static struct bytes deceased_borrower_name(const struct suit_derived *d)
+{
+    const struct suit_party *p = d->borrowers.first;
+    struct bytes             estate = {0};
+    for (size_t i = 0; i < d->borrowers.n; i++) {
+        const struct suit_predecessor *old = p[i].stands_for;
+        if (old == NULL || !bytes_eq(old->why, BYTES_LIT("died"))) return (struct bytes){0};
+        if (i > 0 && !bytes_eq(old->name, estate)) return (struct bytes){0};
+        estate = old->name;
+    }
+    return estate;
+}
+
+enum gz_err suit_derive_and_group_defendants(struct arena *arena, struct suit_facts *s,
+                                             struct suit_derived *d)
+{
+    TRY(fill_derived_defendant_fields(arena, s));
+    TRY(filter_defendants(arena, s, is_borrower, &d->borrowers));
+    TRY(filter_defendants(arena, s, is_guarantor, &d->guarantors));
+    TRY(filter_defendants(arena, s, is_natural_person, &d->persons));
+    TRY(filter_defendants(arena, s, is_firm, &d->firms));
+    TRY(group_guarantors_by_terms(arena, d));
+    TRY(group_successors_by_debtor(arena, s, d));
+    d->estate = deceased_borrower_name(d);
+    return GZ_OK;
+}

@@ -1,0 +1,31 @@
+/* The reasons why a suit no longer matches its loan's records, each with the remedy and the
+ * deadline that apply once the suit is filed. Pure. */
+#pragma once
+#include "base/date.h"
+
+/* The reasons why a suit's documents no longer match the loan's records, as bit flags. The most
+ * serious comes first. The database stores their names, not these values. */
+enum suit_outdated_reason {
+    CHANGE_SETTLED = 1 << 0,      /* nothing is overdue any more */
+    CHANGE_SOLD = 1 << 1,         /* the claim was assigned to a buyer; this blocks a suit */
+    CHANGE_PARTY_CEASED = 1 << 2, /* a party is dead or deregistered; this blocks a suit */
+    CHANGE_BANKRUPT = 1 << 3,     /* a party is bankrupt; this blocks a suit */
+    CHANGE_NEWLY_BLOCKED =
+        1 << 4,                /* a new problem found by the pre-filing checks blocks the suit */
+    CHANGE_PARTY = 1 << 5,     /* the list of parties, or a party's name or number, has changed */
+    CHANGE_AMOUNTS = 1 << 6,   /* the amounts owed on the claim's calculation date have changed */
+    CHANGE_PAID = 1 << 7,      /* a payment was made on or after the claim's calculation date */
+    CHANGE_DOCUMENTS = 1 << 8, /* another detail in the documents has changed, such as an address */
+};
+enum { CHANGE_REASONS_N = 9 };
+
+/* Returns the stored name, such as "paid", of one reason why a suit is outdated. `bit_index` is the
+ * position of the reason's flag. */
+const char *suit_outdated_reason_name(size_t bit_index);
+/* Returns a sentence that tells staff what to do about an outdated suit. It addresses the most
+ * serious reason in the mask. */
+const char *suit_outdated_remedy_text(unsigned reason_mask);
+/* Returns the day by which staff must act on a filed suit that is outdated for these reasons. A
+ * hearing before that day shortens the deadline; pass the year 0 if no hearing is set. */
+struct date suit_outdated_action_deadline(unsigned reason_mask, struct date notified_on,
+                                          struct date hearing_on);

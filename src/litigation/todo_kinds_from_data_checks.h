@@ -1,0 +1,20 @@
+/* The kinds of to-do task that arise when staff's manual entries or a loan's incoming payments need
+ * checking. They are rows of the table DAY_TASKS (daily_todo_kinds.h). On the to-do list, such a
+ * task starts with a message that says what the check found. Pure. */
+#pragma once
+
+#define DAY_TASKS_OF_CHECKS(X)                                                                     \
+    X(TWO_SOURCES, "two_sources", DAY_OFFICER, "件案件的登记与法院不一致",                         \
+      "现按法院的登记计算：请更正或撤销本行的登记，或请复核人确认。", "核对", "", "核对",          \
+      PLACE_DAYS, NULL, "登记不一致")                                                              \
+    X(AWAITING_MONEY, "awaiting_money", DAY_OFFICER, "件案件已执行完毕，款项待到账",               \
+      "请向法院领款，到账后登记；确实不会到账的，由复核人确认差额。", "登记执行款", "", "办理",    \
+      PLACE_DAYS, NULL, "款项待到账")                                                              \
+    X(ENDED_REVIEW, "ended_review", DAY_REVIEWER, "件案件手工登记为执行完毕，待复核",              \
+      "请对照文书确认；登记有误的，请撤销。", "复核", "", "复核", PLACE_DAYS, NULL, "复核登记")    \
+    X(SETTLED_REVIEW, "settled_review", DAY_REVIEWER, "笔欠款因手工登记而结清，待复核",            \
+      "请对照凭证确认；登记有误的，请更正或撤销。", "复核", "", "复核", PLACE_DAYS, NULL,          \
+      "复核登记")                                                                                  \
+    X(PART_REVIEW, "part_review", DAY_REVIEWER, "件案件登记的判项与法院不一致，待复核",            \
+      "现按本行的登记计算。请对照文书确认；登记有误的，请更正。", "复核", "", "复核", PLACE_DAYS,  \
+      NULL, "复核登记")

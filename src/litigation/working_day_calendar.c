@@ -1,0 +1,75 @@
+#include "litigation/working_day_calendar.h"
+
+enum { WEEK = 7, THURSDAY = 4 /* the weekday of 1970-01-01; Sunday is 0 */, SATURDAY = 6 };
+static const int known_years[] = {
+#define REST_YEAR(year, announced, source) year,
+#define REST_DAYS(first, last, name)
+#define WORKED_DAY(day)
+#include "../../data/legal/rest-days.tbl"
+#undef REST_YEAR
+#undef REST_DAYS
+#undef WORKED_DAY
+};
+
+/* The holidays and make-up working days. Dates are ISO texts, which sort chronologically. */
+static const struct holiday_or_makeup_workday {
+    const char *first_date, *last_date;
+    bool        is_working_day;
+} exceptions[] = {
+#define REST_YEAR(year, announced, source)
+#define REST_DAYS(first, last, name) {first, last, false},
+#define WORKED_DAY(day)              {day, day, true},
+#include "../../data/legal/rest-days.tbl"
+#undef REST_YEAR
+#undef REST_DAYS
+#undef WORKED_DAY
+};
+
+bool holidays_are_known_for_year(int year)
+{
+    for (size_t i = 0; i < COUNT_OF(known_years); i++)
+        if (known_years[i] == year) return true;
+    return false;
+}
+
+bool date_is_weekend(struct date d)
+{
+    const int64_t weekday = ((date_to_days(d) + THURSDAY) % WEEK + WEEK) % WEEK;
+    return weekday == 0 || weekday == SATURDAY;
+}
+
+bool date_is_working_day(struct date d)
+{
+    char text[DATE_TEXT_SIZE];
+    (void)date_encode(d, text);
+    for (size_t i = 0; i < COUNT_OF(exceptions); i++)
+        if (strcmp(exceptions[i].first_date, text) <= 0 &&
+            strcmp(text, exceptions[i].last_date) <= 0)
+            return exceptions[i].is_working_day;
+    return !date_is_weekend(d);
+}
+
+struct working_day_date first_working_day_on_or_after(struct date d)
+{
+    bool is_provisional = !holidays_are_known_for_year(d.year);
+    while (!date_is_working_day(d)) {
+        d = date_of_days(date_to_days(d) + 1);
+        is_provisional = is_provisional || !holidays_are_known_for_year(d.year);
+    }
+    return (struct working_day_date){d, is_provisional};
+}
+
+struct working_day_date period_end_moved_to_working_day(struct date d, int days)
+{
+    assert(days >= 1 && days <= PERIOD_DAYS_MAX);
+    return first_working_day_on_or_after(date_of_days(date_to_days(d) + days));
+}
+
+struct date date_plus_months(struct date d, uint64_t months)
+{
+    const uint64_t month = (uint64_t)d.month - 1 + months;
+    d.year += (int)(month / 12);
+    d.month = (int)(month % 12) + 1;
+    while (!date_is_real(d) && d.day > 28) d.day--;
+    return d;
+}

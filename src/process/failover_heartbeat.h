@@ -1,0 +1,45 @@
+/* A file on shared storage that the active process keeps rewriting. It proves to the standby that
+ * both see the same folder. It is written in place, because NFS clients cache renames. */
+#pragma once
+#include <limits.h>
+
+#include "host/config.h"
+
+struct heartbeat {
+    uint8_t epoch[sizeof(uint64_t)], random[sizeof(uint64_t)];
+};
+/* Reads the heartbeat file at `path`. Returns zeros if the file cannot be read. */
+struct heartbeat heartbeat_read(const char *path);
+enum gz_err      heartbeat_write(const char *path, int64_t epoch);
+
+/* The last heartbeat that the standby read from one file, and how often in a row it was unchanged.
+ * Initialise the struct with zeros. */
+struct missed_heartbeat_counter {
+    struct heartbeat last_seen;
+    int              missed;
+};
+/* Call this each time the active machine renews its lease. Returns how many renewals in a row have
+ * left the heartbeat file unchanged. */
+int heartbeat_count_missed(struct missed_heartbeat_counter *w, const char *path);
+
+/* A heartbeat file next to the master key that encrypts identifying data, used if that key is
+ * outside the shared folder. It proves that both machines see the same key file. The standby must
+ * not use a copy of the key, because the key is replaced whenever a loan's data is destroyed. */
+struct key_folder_heartbeat {
+    const char     *master_key_path; /* The path of the identity master key; borrowed. */
+    /* The heartbeat file's path; empty if the identity master key is in the shared folder. */
+    char            path[PATH_MAX];
+    int64_t         epoch, interval_ms, grace_ms;
+    /* When the writes of the heartbeat file began to fail or hang; 0 after a successful write. */
+    _Atomic int64_t failing_since_ms;
+    struct worker  *writer;
+};
+enum gz_err key_folder_heartbeat_init(struct key_folder_heartbeat *h, const struct config *c);
+/* Starts a thread that keeps rewriting the heartbeat file. A separate thread is used so that a
+ * hanging mount cannot delay the renewal of the lease; the process has the key in memory and can go
+ * on serving. */
+enum gz_err key_folder_heartbeat_start(struct key_folder_heartbeat *h, int64_t epoch,
+                                       int64_t interval_ms);
+/* Raises an alarm while writes of the heartbeat file fail or hang. Never blocks. */
+void        key_folder_heartbeat_update_alarm(const struct key_folder_heartbeat *h);
+void        key_folder_heartbeat_stop(struct key_folder_heartbeat *h);

@@ -1,0 +1,14 @@
+/* Reports the field and button names that a flow expected but a page lacks, the labels that it has
+ * instead, and the dictionary line to change. Labels that may be a person's name are left out. */
+#pragma once
+#include "robot/flow_runner_internal.h"
+
+/* Call this when a step has failed to find an element. Adds to *why what the page shows instead. */
+enum gz_err flow_explain_missing_label_failure(struct flow_runner *p, const struct flow_action *a,
+                                               struct buf *why);
+/* Records the fields that a step did not find on the page. Call this when the step continues
+ * without them. */
+enum gz_err flow_record_missing_labels(struct flow_runner *p, const struct flow_action *a);
+/* Removes the reports of page labels whose absence made an earlier attempt of the run fail. Call
+ * this before each step. */
+void        flow_clear_old_missing_label_reports(struct flow_runner *p);

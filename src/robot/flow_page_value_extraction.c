@@ -1,0 +1,229 @@
+#include "robot/flow_page_value_extraction.h"
+
+#include "base/refusal.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "robot/flow_variable_expansion.h"
+#include "robot/simplified_chinese.h"
+#include "robot/normalise_field_value.h"
+
+static bool text_contains_any(struct bytes text, const char *const *parts, size_t n)
+{
+    for (size_t i = 0; i < n; i++)
+        if (memmem(text.p, text.n, parts[i], strlen(parts[i])) != NULL) return true;
+    return false;
+}
+
+/* Remembers a value that identifies a person, to mask it in later screenshots. The bank's own name
+ * is not masked. */
+static void queue_personal_value_for_masking(struct flow_runner *p, struct bytes field_name,
+                                             const json_t *value)
+{
+    static const char *const about[] = {"借款人",     "姓名", "名称", "地址", "住所",   "保证人",
+                                        "法定代表人", "被告", "企业", "单位", "居住地", "负责人"};
+    static const char *const others[] = {"类型", "性质", "原告"};
+    if (json_string_length(value) >= 4 && text_contains_any(field_name, about, COUNT_OF(about)) &&
+        !text_contains_any(field_name, others, COUNT_OF(others)))
+        json_array_append(p->texts_to_mask, (json_t *)(uintptr_t)value);
+}
+
+void collect_personal_data_to_mask(struct flow_runner *p, struct bytes name, const json_t *value)
+{
+    const char *key;
+    json_t     *member;
+    size_t      i;
+    if (json_is_string(value)) queue_personal_value_for_masking(p, name, value);
+    json_array_foreach(value, i, member) collect_personal_data_to_mask(p, name, member);
+    json_object_foreach((json_t *)(uintptr_t)value, key, member)
+        collect_personal_data_to_mask(p, bytes_str(key), member);
+}
+
+/* Returns the unit of amounts: the step's option 单位 (unit), or else the nearest text on the page
+ * that states a unit. `nearby_text` is [{"text","isSure"}], where isSure means that the text cannot
+ * belong to another table. */
+static struct sheet_unit money_unit_near_value(const struct flow_action *a,
+                                               const json_t             *nearby_text)
+{
+    const json_t *unit_option = json_object_get(a->options, "单位");
+    if (unit_option != NULL) return sheet_unit_parse(json_string_bytes(unit_option));
+    JSON_EACH(one, nearby_text) {
+        DEFER(buf_fini) struct buf text = {0};
+        if (append_simplified_chinese(json_string_bytes(json_object_get(one, "text")), &text) !=
+            GZ_OK)
+            return (struct sheet_unit){UNIT_UNCLEAR, 0};
+        const struct sheet_unit unit = sheet_unit_stated(buf_bytes(&text));
+        const bool              is_plain = unit.says == UNIT_YUAN && unit.power == 0;
+        if (unit.says == UNIT_UNSAID) continue;
+        if (is_plain || json_member_flag(one, "isSure")) return unit;
+        return (struct sheet_unit){UNIT_UNCLEAR, 0};
+    }
+    return (struct sheet_unit){0};
+}
+
+/* The context in which one flow step's values are read from a page and normalised. */
+struct page_read_context {
+    struct flow_runner       *runner;
+    const struct flow_action *action;
+    struct buf               *why;
+    const char               *page_name; /* The page's name, without personal data. */
+    /* The table row, from 1 across all pages; 0 for a labelled field. */
+    size_t                    row;
+};
+
+static void report_unparsed_value(const struct page_read_context *r, const char *name,
+                                  const struct displayed_value *from)
+{
+    json_t *one =
+        json_pack("{s:s, s:o, s:o, s:i}", "name", name, "label", json_of_bytes(from->label), "text",
+                  json_of_bytes(from->text), "line", (int)r->action->line);
+    json_object_set_new(one, "page", json_string(r->page_name));
+    if (r->row > 0) json_object_set_new(one, "row", json_integer((json_int_t)r->row));
+    json_array_append_new(r->runner->out->unparsed_values, one);
+}
+
+/* Reports page values that stand under an expected label but do not fit the field's type. */
+static void report_values_of_wrong_type(struct page_read_context r, const json_t *mistyped_values)
+{
+    const size_t before = r.row;
+    JSON_EACH(one, mistyped_values) {
+        const struct displayed_value from = {
+            .label = json_string_bytes(json_object_get(one, "label")),
+            .text = json_string_bytes(json_object_get(one, "text"))};
+        const size_t row = (size_t)json_member_int(one, "row");
+        r.row = row == 0 ? 0 : before + row;
+        report_unparsed_value(&r, json_string_value(json_object_get(one, "name")), &from);
+    }
+}
+
+static enum gz_err refuse_ambiguous_value(const char *name, struct bytes text,
+                                          enum normalise_result result, struct buf *why)
+{
+    static const char *const reasons[] = {
+        [NORMALISE_UNCLEAR_UNIT] =
+            "无法确定单位：页面上有多种单位，或单位未必属于该表。请查看截图，"
+            "在流程的该步骤写明，如“单位: 万元”",
+        [NORMALISE_FOREIGN_CURRENCY] = "为外币：本系统仅登记人民币金额，请人工办理",
+        [NORMALISE_IMPLAUSIBLE_RATE] =
+            "可能不是贷款利率：无法确定是年、月还是日利率，是 % 还是 ‰。请人工核对",
+    };
+    return refusef(why, GZ_CONFLICT, "%s“%.*s”%s", name, (int)text.n, (const char *)text.p,
+                   reasons[result]);
+}
+
+/* Converts one value to its standard form. An unparsable value is only reported, but one that could
+ * be misread stops the flow. */
+static enum gz_err normalise_page_value(const struct page_read_context *r, const char *name,
+                                        const struct displayed_value *from, json_t **out)
+{
+    DEFER(buf_fini) struct buf normalised = {0};
+    enum normalise_result      end;
+    const struct bytes         named = bytes_str(name);
+    const json_t *codes = flow_look_up_variable(r->runner->vars, BYTES_LIT("会话.代码表"));
+    TRY(normalise_field_value(label_dictionary_find_entry(r->runner->execution->dictionary, named),
+                              from, codes, &normalised, &end));
+    if (end > NORMALISE_UNRECOGNISED) return refuse_ambiguous_value(name, from->text, end, r->why);
+    if (end == NORMALISE_UNRECOGNISED) report_unparsed_value(r, name, from);
+    *out = json_of_bytes(buf_bytes(&normalised));
+    if (*out == NULL) return GZ_MEMORY;
+    queue_personal_value_for_masking(r->runner, named, *out);
+    return GZ_OK;
+}
+
+/* Adds the time and the screenshot number of a page read to the warnings that the same step
+ * produced. */
+static void attach_screenshot_to_warnings(const json_t *warnings, const json_t *reading)
+{
+    JSON_EACH(one, warnings) {
+        if (json_object_get(one, "at") != NULL ||
+            !json_equal(json_object_get(one, "line"), json_object_get(reading, "line")))
+            continue;
+        json_object_set(one, "at", json_object_get(reading, "at"));
+        json_object_set(one, "picture", json_object_get(reading, "picture"));
+    }
+}
+
+/* Records the values that one step has read from a page, together with the page's address, the time
+ * and a screenshot. Takes over the reference to `reading`. */
+static enum gz_err record_values_read_from_page(struct flow_runner *p, const struct flow_action *a,
+                                                json_t *reading)
+{
+    int64_t picture = 0;
+    flow_runner_mark_login_successful(p);
+    json_object_update(reading,
+                       (json_t *)(uintptr_t)browser_page_title_and_url(p->execution->browser));
+    (void)!flow_runner_take_screenshot(p, "读取", &picture);
+    json_object_set_new(reading, "at", json_integer(time_to_ms(clock_now())));
+    json_object_set_new(reading, "line", json_integer(a->line));
+    json_object_set_new(reading, "picture", json_integer(picture));
+    attach_screenshot_to_warnings(p->out->unparsed_values, reading);
+    attach_screenshot_to_warnings(p->out->missing_labels, reading);
+    return json_append(p->out->read_provenance, reading);
+}
+
+enum gz_err flow_extract_page_field_values(struct flow_runner *p, const struct flow_action *a,
+                                           const json_t *found, json_t **values, struct buf *why)
+{
+    DEFER(json_unref) json_t      *all = json_object();
+    DEFER(json_unref) json_t      *kept = json_array();
+    const json_t                  *fields = json_object_get(found, "fields");
+    const struct page_read_context r = {p, a, why, json_member_str(found, "page"), 0};
+    JSON_EACH(item, fields) {
+        DEFER(json_unref) json_t    *field = json_copy(item);
+        const char                  *name = json_string_value(json_object_get(field, "name"));
+        json_t                      *value = NULL;
+        const struct displayed_value from = {
+            .text = json_string_bytes(json_object_get(field, "text")),
+            .label = json_string_bytes(json_object_get(field, "label")),
+            .unit = money_unit_near_value(a, json_object_get(field, "around"))};
+        TRY(normalise_page_value(&r, name, &from, &value));
+        json_object_del(field, "around");
+        json_object_set(all, name, value);
+        json_object_set_new(field, "value", value);
+        json_array_append(kept, field);
+    }
+    report_values_of_wrong_type(r, json_object_get(found, "unfit"));
+    TRY(record_values_read_from_page(p, a, json_pack("{s:O}", "fields", kept)));
+    *values = json_incref(all);
+    return GZ_OK;
+}
+
+static enum gz_err append_normalised_table_rows(struct page_read_context *r, const json_t *page,
+                                                json_t *out_rows)
+{
+    const json_t           *rows = json_object_get(page, "rows");
+    const struct sheet_unit unit =
+        money_unit_near_value(r->action, json_object_get(page, "around"));
+    const char *name;
+    json_t     *text;
+    report_values_of_wrong_type(*r, json_object_get(page, "unfit"));
+    JSON_EACH(item, rows) {
+        DEFER(json_unref) json_t *row = json_object();
+        r->row++;
+        json_object_foreach(item, name, text) {
+            json_t                      *value = NULL;
+            const struct displayed_value from = {
+                .text = json_string_bytes(text),
+                .label = json_string_bytes(json_object_get(json_object_get(page, "heads"), name)),
+                .parent_headers =
+                    json_string_bytes(json_object_get(json_object_get(page, "above"), name)),
+                .unit = unit};
+            TRY(normalise_page_value(r, name, &from, &value));
+            json_object_set_new(row, name, value);
+        }
+        json_array_append(out_rows, row);
+    }
+    return GZ_OK;
+}
+
+enum gz_err flow_extract_page_table_rows(struct flow_runner *p, const struct flow_action *a,
+                                         const json_t *pages, json_t **values, struct buf *why)
+{
+    DEFER(json_unref) json_t *all = json_array();
+    json_t                   *heads = json_object_get(json_array_get(pages, 0), "heads");
+    struct page_read_context  r = {p, a, why, json_member_str(json_array_get(pages, 0), "page"), 0};
+    JSON_EACH(page, pages) TRY(append_normalised_table_rows(&r, page, all));
+    TRY(record_values_read_from_page(p, a, json_pack("{s:O, s:O}", "rows", all, "heads", heads)));
+    *values = json_incref(all);
+    return GZ_OK;
+}

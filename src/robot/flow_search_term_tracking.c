@@ -1,0 +1,77 @@
+#include "robot/flow_search_term_tracking.h"
+
+#include <string.h>
+
+/* The shortest search term that is tracked, in bytes. A shorter text would match on any page. */
+enum { SOUGHT_SIZE_MIN = 4 };
+
+static enum dictionary_value_type dictionary_type_of_field(const struct flow_runner *p,
+                                                           const char               *name)
+{
+    const struct dictionary_entry *word =
+        label_dictionary_find_entry(p->execution->dictionary, bytes_str(name));
+    return word == NULL ? WORD_TEXT : word->type;
+}
+
+/* Returns true if `haystack`, a JSON string, array or object, contains `search_key`. */
+static bool json_contains_search_term(const json_t *haystack, const json_t *search_term)
+{
+    const char *key;
+    json_t     *member;
+    size_t      i;
+    bool        holds = json_is_string(haystack) &&
+                 strstr(json_string_value(haystack), json_string_value(search_term)) != NULL;
+    json_array_foreach(haystack, i, member) holds |= json_contains_search_term(member, search_term);
+    json_object_foreach((json_t *)(uintptr_t)haystack, key, member)
+        holds |= json_equal(member, search_term);
+    return holds;
+}
+
+/* Returns a description of the search term that this action types or clicks on, or NULL.
+ * `candidates` maps field names to values. Only fields of the given dictionary type are
+ * considered. */
+static json_t *find_search_term_used_by_action(const struct flow_runner  *p,
+                                               const struct flow_action  *a,
+                                               const json_t              *candidates,
+                                               enum dictionary_value_type type)
+{
+    const char *name;
+    json_t     *value;
+    json_object_foreach((json_t *)(uintptr_t)candidates, name, value) {
+        if (json_string_length(value) < SOUGHT_SIZE_MIN ||
+            dictionary_type_of_field(p, name) != type)
+            continue;
+        if (json_contains_search_term(a->argument, value) ||
+            json_contains_search_term(json_object_get(a->options, "在"), value))
+            return flow_runner_describe_field(p, name, value);
+    }
+    return NULL;
+}
+
+/* Returns true if the action moves from the record that was searched for to a different one, for
+ * example from a loan to one of its customers. */
+static bool action_leaves_searched_record(const struct flow_action *a)
+{
+    if (a->verb == VERB_FILL) return false;
+    return a->verb != VERB_CLICK || json_object_get(a->options, "在") != NULL ||
+           (a->raw_argument.n > 0 && memmem(a->raw_argument.p, a->raw_argument.n, "${", 2) != NULL);
+}
+
+void flow_track_search_term(struct flow_runner *p, const struct flow_action *a)
+{
+    const bool is_typed = a->verb == VERB_FILL;
+    p->is_starting_search = false;
+    if (p->is_signing_in || !(is_typed || a->verb == VERB_OPEN || a->verb == VERB_CLICK ||
+                              a->verb == VERB_TICK || a->verb == VERB_FORM))
+        return;
+    json_t *sought = find_search_term_used_by_action(p, a, p->execution->parameters, WORD_NUMBER);
+    /* In a flow that files a suit, a typed number is form data and not a search term. */
+    if (sought == NULL && is_typed && p->execution->flow->purpose != FLOW_FILE)
+        sought = find_search_term_used_by_action(p, a, a->argument, WORD_NUMBER);
+    if (sought == NULL)
+        sought = find_search_term_used_by_action(p, a, p->execution->parameters, WORD_TEXT);
+    if (sought == NULL && !action_leaves_searched_record(a)) return;
+    json_decref(p->search_term);
+    p->search_term = sought;
+    p->is_starting_search = sought != NULL;
+}

@@ -1,0 +1,37 @@
+/* The queue of approved suits for the courts' case system, and the read position in that system's
+ * event feed. */
+#pragma once
+#include "store/db/db.h"
+
+struct case_system_queued_suit {
+    int64_t  filed_id;
+    bool     is_received; /* The case system has received the suit. */
+    uint64_t tries;
+    int64_t  next_ms; /* When to send the suit, or to ask for its case number. */
+    /* On approving the suit, the clerk was warned that it may repeat a case that was lost in a
+     * database restore. This is the number of the newest case system event that the warning took
+     * into account. */
+    uint64_t last_warned_event_seq;
+};
+/* Adds a suit to the queue for the case system, or replaces its entry. Requires a transaction. */
+enum gz_err case_system_queue_put_suit(struct db *db, const struct case_system_queued_suit *l);
+/* Removes a suit from the queue for the case system, so that the suit needs approval again.
+ * Requires a transaction. */
+enum gz_err case_system_queue_remove_suit(struct db *db, int64_t filed_id);
+/* Reads a suit's entry in the queue for the case system. Returns GZ_MISSING if the suit has not
+ * been approved. */
+enum gz_err case_system_queue_get_suit(struct db *db, int64_t filed_id,
+                                       struct case_system_queued_suit *out);
+/* Returns the next suit to send to the case system. With is_received, returns the next suit already
+ * sent whose case number must be polled for. GZ_MISSING: there is none. */
+enum gz_err case_system_queue_next_due_suit(struct db *db, bool is_received,
+                                            struct case_system_queued_suit *out);
+/* Reports whether any suit that was approved between approved_from_ms and approved_until_ms still
+ * waits for its case number. */
+enum gz_err any_suit_awaits_case_number(struct db *db, int64_t approved_from_ms,
+                                        int64_t approved_until_ms, bool *out);
+enum gz_err case_event_feed_get_position(struct db *db, uint64_t *last_event_seq);
+enum gz_err case_event_feed_set_position(struct db *db,
+                                         /* Stores the read position in the case system's event
+                                          * feed. Requires a transaction. */
+                                         uint64_t   last_event_seq);

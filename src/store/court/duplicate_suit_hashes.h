@@ -1,0 +1,34 @@
+/* Keyed hashes of a suit's parties and of the subjects of its dispute. They are used to detect a
+ * duplicate suit, whoever files it. */
+#pragma once
+#include "core/crypto/hash.h"
+#include "store/db/db.h"
+
+/* These numbers are stored in the database. */
+enum duplicate_suit_hash_role {
+    HASH_ROLE_DISPUTE_SUBJECT = 0,
+    HASH_ROLE_PLAINTIFF = 1,
+    HASH_ROLE_DEFENDANT = 2
+};
+struct duplicate_suit_hash {
+    enum duplicate_suit_hash_role role;
+    uint8_t                       hash[HASH_SIZE];
+};
+/* Replaces the suit's keyed hashes of one role (plaintiff, defendant or subject of the dispute)
+ * with those in `hashes` that have that role. Requires a transaction. */
+enum gz_err duplicate_suit_hashes_replace(struct db *db, int64_t filed_id,
+                                          enum duplicate_suit_hash_role     role,
+                                          const struct duplicate_suit_hash *hashes, size_t n);
+/* An SQL condition that holds if the suit f has no dismissal in force. A dismissal does not change
+ * the suit's state, so the condition searches the docket in the status JSON. Every dismissal
+ * ("code":"dismissed") must be matched by an entry that strikes out a dismissal
+ * ("result":"dismissed"). Both are counted with replace(), which adds one character per match. */
+#define SUIT_NOT_DISMISSED                                                                         \
+    " (instr(f.status, '\"code\":\"dismissed\"') = 0"                                              \
+    " OR length(replace(f.status, '\"code\":\"dismissed\"', '\"code\":\"dismissed\"+'))"           \
+    " <= length(replace(f.status, '\"result\":\"dismissed\"', '\"result\":\"dismissed\"+')))"
+
+/* Reports whether a pending or decided suit, not dismissed, shares a plaintiff, a defendant and a
+ * subject of dispute with the suit whose keyed hashes are `hashes`. */
+enum gz_err duplicate_suit_exists_by_hashes(struct db *db, const struct duplicate_suit_hash *hashes,
+                                            size_t n, bool *found);

@@ -1,0 +1,50 @@
+/* Caches the result of comparing a suit with its evidence: the unresolved discrepancies, and keyed
+ * hashes of the contracts and loan notes that the evidence names. All of it can be rebuilt from the
+ * filing. */
+#pragma once
+#include "store/court/filing_row.h"
+
+struct suit_evidence_comparison_row {
+    int64_t      filed_id;
+    int64_t      change_count; /* How often the suit had been changed when it was compared. */
+    /* The unresolved discrepancies between the suit and its evidence, as JSON without personal
+     * data. */
+    struct bytes discrepancies;
+};
+/* Replaces the stored result of comparing a suit with its evidence. `loan_number_hashes` holds the
+ * concatenated hashes of the contracts and loan notes that the evidence names. Requires a
+ * transaction. */
+enum gz_err suit_evidence_comparison_store(struct db                                 *db,
+                                           const struct suit_evidence_comparison_row *s,
+                                           struct bytes loan_number_hashes);
+/* Appends the unresolved discrepancies between a suit and its evidence to *discrepancies.
+ * GZ_MISSING: no comparison is stored for the version of the suit that `change_count`
+ * identifies. */
+enum gz_err suit_evidence_get_discrepancies(struct db *db, int64_t filed_id, int64_t change_count,
+                                            struct buf *discrepancies);
+/* Returns the next suit whose change number (a counter over all filings) is above *change_number,
+ * and stores that suit's number there. GZ_MISSING: there is none. */
+enum gz_err next_changed_suit_to_compare(struct db *db, uint64_t *change_number, int64_t *filed_id);
+
+/* A possible duplicate: another pending or decided suit that shares a plaintiff, a defendant and a
+ * contract or loan note with this suit. */
+struct duplicate_suit {
+    char reference[FILING_REFERENCE_MAX + 1], court[FILING_COURT_MAX + 1];
+};
+enum duplicate_search_direction { DUPLICATE_EARLIER, DUPLICATE_LATER };
+/* Finds a duplicate that was received earlier or later than the suit. GZ_MISSING: there is none. */
+enum gz_err find_duplicate_suit_for_same_loan(struct db *db, int64_t filed_id,
+                                              enum duplicate_search_direction direction,
+                                              struct duplicate_suit          *out);
+/* Why the search for a suit's duplicates is inconclusive: this suit lacks the hashes of its loan or
+ * parties, or another suit between the same parties lacks the hash of its loan. */
+enum duplicate_search_inconclusive_reason {
+    DUPLICATE_DOUBT_NONE,
+    DUPLICATE_DOUBT_THIS_SUIT,
+    DUPLICATE_DOUBT_OTHER_SUIT
+};
+enum gz_err duplicate_search_why_inconclusive(struct db *db, int64_t filed_id,
+                                              enum duplicate_search_inconclusive_reason *out);
+/* Appends a cache key that changes whenever the suit's stored comparison with its evidence changes,
+ * or another earlier suit is found to be its duplicate. */
+enum gz_err suit_evidence_comparison_cache_key(struct db *db, int64_t filed_id, struct buf *out);

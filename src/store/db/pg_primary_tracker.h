@@ -1,0 +1,49 @@
+/* Tracks which host is the primary, for all connections of a pool. When one connection is lost, all
+ * are considered lost. One thread then searches for the primary, while the others fail at once. A
+ * primary is accepted only when its standby has caught up, because a restarted server exposes
+ * commits that the standby has not confirmed. Thread-safe. */
+#pragma once
+#include "store/db/pg_connection.h"
+
+struct pg_primary_tracker;
+/* Finds the primary server and returns the first connection to it. GZ_BUSY: no primary is
+ * reachable. GZ_DENIED: the login failed. GZ_MALFORMED: the URL or the server's version is
+ * unusable. */
+enum gz_err pg_primary_tracker_open(const struct db_server *server, struct pg_primary_tracker **out,
+                                    PGconn **first_connection, struct buf *why);
+struct pg_primary_tracker *pg_primary_tracker_add_reference(struct pg_primary_tracker *p);
+/* Drops one reference. Call it once for each pg_primary_tracker_open and each
+ * pg_primary_tracker_add_reference. */
+void                       pg_primary_tracker_release(struct pg_primary_tracker **p);
+
+/* Returns how often the primary server was lost. A connection that was opened before the latest
+ * loss must not be used. */
+uint64_t    pg_primary_times_lost(const struct pg_primary_tracker *p);
+void        pg_primary_mark_lost(struct pg_primary_tracker *p, uint64_t loss_count_at_connect);
+/* Searches the configured hosts for the primary server if the connection to it was lost. GZ_BUSY:
+ * no primary is available yet. */
+enum gz_err pg_primary_search_if_lost(struct pg_primary_tracker *p);
+/* Opens a connection to the current primary. GZ_BUSY: that failed. */
+enum gz_err pg_primary_connect(struct pg_primary_tracker *p, PGconn **out);
+/* Appends the libpq connection string of the last known primary, without the password. */
+enum gz_err pg_primary_connection_string(struct pg_primary_tracker *p, struct buf *out);
+
+/* Numbers this process's commits. Each commit also stores its number in the table
+ * guzheng.last_commit, which shows after a lost connection whether the commit took effect.
+ * pg_xact_status cannot show this, because a new primary reuses transaction IDs. */
+struct pg_commit_counters {
+    int64_t         process_id;
+    /* The number of the last commit that was sent. Protected by the write lock. */
+    int64_t         last_sent;
+    _Atomic int64_t last_confirmed;   /* The number of the last commit that the server confirmed. */
+    _Atomic int64_t pending_since_ms; /* When the pending commit was sent, or 0. */
+};
+struct pg_commit_counters *pg_primary_commit_counters(struct pg_primary_tracker *p);
+/* A printf format for SQL that returns the number of a process's last commit. The argument is the
+ * process's random ID. The SQL also writes a dummy message to the write-ahead log, which makes it
+ * wait until the standby server has all earlier commits. */
+#define PG_CONFIRM_COMMITS                                                                         \
+    "SELECT pg_logical_emit_message(true, 'guzheng', '');"                                         \
+    "SELECT n FROM guzheng.last_commit WHERE who = %lld"
+
+struct db_server_health pg_primary_health(struct pg_primary_tracker *p);

@@ -1,0 +1,179 @@
+#include "store/db/pg_reconnecting_link.h"
+
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+#include <stdlib.h>
+#include <sys/socket.h>
+
+#include "host/alarm.h"
+#include "host/host.h"
+#include "store/db/statement.h"
+
+enum { CANCEL_CHECK_MS = 100 }; /* How often a waiting call checks whether it was cancelled. */
+
+/* --- opening, closing and reopening the PostgreSQL connection --------------------------------- */
+
+static void count_connection_and_watch_warnings(struct pg_link *link)
+{
+    link->connections++;
+    pg_connection_watch_warnings(link->c, &link->was_warned);
+}
+
+static enum gz_err connect_to_primary(struct pg_link *link)
+{
+    pg_connection_close(&link->c);
+    link->epoch = pg_primary_times_lost(link->primary);
+    TRY(pg_primary_connect(link->primary, &link->c));
+    count_connection_and_watch_warnings(link);
+    return GZ_OK;
+}
+
+enum gz_err pg_link_open(const struct db_server *server, struct pg_link **out, struct buf *why)
+{
+    DEFER(pg_link_close) struct pg_link *link = calloc(1, sizeof *link);
+    if (link == NULL) return GZ_MEMORY;
+    link->lease_epoch = server->lease_epoch;
+    TRY(pg_primary_tracker_open(server, &link->primary, &link->c, why));
+    count_connection_and_watch_warnings(link);
+    *out = link;
+    link = NULL;
+    return GZ_OK;
+}
+
+enum gz_err pg_link_open_second_connection(const struct pg_link *link, struct pg_link **out)
+{
+    DEFER(pg_link_close) struct pg_link *other = calloc(1, sizeof *other);
+    if (other == NULL) return GZ_MEMORY;
+    other->lease_epoch = link->lease_epoch;
+    other->primary = pg_primary_tracker_add_reference(link->primary);
+    TRY(connect_to_primary(other));
+    *out = other;
+    other = NULL;
+    return GZ_OK;
+}
+
+void pg_link_close(struct pg_link **link)
+{
+    if (*link == NULL) return;
+    pg_connection_close(&(*link)->c);
+    pg_primary_tracker_release(&(*link)->primary);
+    free(*link);
+    *link = NULL;
+}
+
+static enum gz_err close_and_mark_primary_lost(struct pg_link *link)
+{
+    pg_connection_close(&link->c);
+    pg_primary_mark_lost(link->primary, link->epoch);
+    return GZ_BUSY;
+}
+
+enum gz_err pg_link_ensure_connected(struct pg_link *link)
+{
+    link->was_warned = link->was_cut = false;
+    if (link->is_over != NULL && *link->is_over) return GZ_BUSY;
+    if (link->in_transaction) return link->c == NULL ? GZ_BUSY : GZ_OK;
+    if (link->c != NULL && link->epoch == pg_primary_times_lost(link->primary)) return GZ_OK;
+    pg_connection_close(&link->c);
+    TRY(pg_primary_search_if_lost(link->primary));
+    link->was_cut = connect_to_primary(link) != GZ_OK;
+    return link->was_cut ? close_and_mark_primary_lost(link) : GZ_OK;
+}
+
+/* Disables TCP's user timeout on both ends. That timeout also fires while the peer is alive but not
+ * reading (tcp(7)), so a slow disk would abort a COPY. Keepalives still detect a dead peer. Errors
+ * are ignored: either the connection is a Unix socket, or the caller's next statement will fail
+ * too. */
+static void disable_tcp_user_timeout(PGconn *c)
+{
+    const unsigned none = 0;
+    (void)setsockopt(PQsocket(c), IPPROTO_TCP, TCP_USER_TIMEOUT, &none, sizeof none);
+    PQclear(PQexec(c, "SET tcp_user_timeout = 0"));
+}
+
+PGconn *pg_link_raw_connection(struct db *db)
+{
+    struct pg_link *link = db->link;
+    assert(link != NULL);
+    link->has_written = link->is_patient = true;
+    (void)PQsetnonblocking(link->c, 0);
+    disable_tcp_user_timeout(link->c);
+    return link->c;
+}
+
+enum gz_err pg_link_connection_string(const struct db *db, struct buf *out)
+{
+    return pg_primary_connection_string(db->link->primary, out);
+}
+
+/* --- waiting for query results and mapping server errors -------------------------------------- */
+
+/* Maps an SQLSTATE to an error code by its prefix. The first match wins. */
+static enum gz_err error_of_sqlstate(const char *state)
+{
+    static const struct {
+        const char *state;
+        enum gz_err error;
+    } all[] = {{"23505", GZ_CONFLICT}, {"23", GZ_MALFORMED}, {"22003", GZ_LIMIT},
+               {"54", GZ_LIMIT},       {"40", GZ_BUSY},      {"55P03", GZ_BUSY},
+               {"57", GZ_BUSY},        {"53200", GZ_MEMORY}, {"XX001", GZ_CORRUPT},
+               {"XX002", GZ_CORRUPT}};
+    for (size_t i = 0; i < COUNT_OF(all); i++)
+        if (bytes_starts(bytes_str(state), bytes_str(all[i].state))) return all[i].error;
+    return GZ_IO;
+}
+
+/* Recognises errors about a duplicate or missing prepared statement or cursor. They mean that a
+ * connection pooler shares this session with other clients. */
+static bool sqlstate_indicates_connection_pooler(const char *state)
+{
+    return strcmp(state, "42P05") == 0 || strcmp(state, "26000") == 0 ||
+           strcmp(state, "42P03") == 0;
+}
+
+/* Maps a server error to an error code and logs it. The server's message may quote stored data, so
+ * it is logged only for errors about syntax, permissions or resources (classes 42 and 5x). */
+static enum gz_err map_and_log_server_error(struct pg_link *link, const PGresult *r)
+{
+    static const char format[] = "database: refused sqlstate=%s %s";
+    const char       *state = PQresultErrorField(r, PG_DIAG_SQLSTATE);
+    /* SQLSTATE 25006 means that the server has become read-only, so it is no longer the primary. */
+    if (state == NULL || strcmp(state, "25006") == 0) return close_and_mark_primary_lost(link);
+    const enum gz_err e = error_of_sqlstate(state);
+    const bool        is_harmless = strncmp(state, "42", 2) == 0 || state[0] == '5';
+    const char       *message = is_harmless ? PQresultErrorField(r, PG_DIAG_MESSAGE_PRIMARY) : "";
+    if (e == GZ_CORRUPT) alarm_raise(ALARM_STORE_DAMAGED, "database", "store", format, state, "");
+    else if (sqlstate_indicates_connection_pooler(state))
+        log_line(LOG_ERROR, "store", format, state, PG_POOLER_ADVICE);
+    else if (e != GZ_CONFLICT) log_line(LOG_ERROR, "store", format, state, message);
+    return e;
+}
+
+enum gz_err pg_link_await_result(struct pg_link *link, int send_result, PGresult **out)
+{
+    DEFER(pg_result_free) PGresult *r = NULL;
+    const int64_t                   sent_ms = clock_monotonic_ms();
+    enum pg_wait_result             w = send_result ? PG_TIMED_OUT : PG_CONNECTION_LOST;
+    for (int64_t ms = CANCEL_CHECK_MS; w == PG_TIMED_OUT; ms += CANCEL_CHECK_MS) {
+        if (ms > DB_SERVER_PATIENCE_MS && !link->is_patient)
+            return close_and_mark_primary_lost(link);
+        if (link->is_over != NULL && *link->is_over) {
+            pg_connection_close(&link->c);
+            return GZ_BUSY;
+        }
+        w = pg_connection_await(link->c, sent_ms + ms, &r);
+    }
+    link->was_cut = w == PG_CONNECTION_LOST;
+    if (link->was_cut) return close_and_mark_primary_lost(link);
+    if (PQresultStatus(r) == PGRES_FATAL_ERROR) return map_and_log_server_error(link, r);
+    if (out == NULL) return GZ_OK;
+    *out = r;
+    r = NULL;
+    return GZ_OK;
+}
+
+enum gz_err pg_link_run_sql(struct pg_link *link, const char *sql, PGresult **out)
+{
+    TRY(pg_link_ensure_connected(link));
+    return pg_link_await_result(link, PQsendQuery(link->c, sql), out);
+}

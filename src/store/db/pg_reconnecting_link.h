@@ -1,0 +1,55 @@
+/* The PostgreSQL connection behind a struct db. It reconnects after it is lost. The handle of the
+ * database for identity data uses the same connection. Not thread-safe. */
+#pragma once
+#include "store/db/pg_primary_tracker.h"
+
+#define PG_POOLER_ADVICE                                                                           \
+    "数据库会话被其他连接共用：不支持事务级连接池，请把 PgBouncer 等改为 session 模式，或直连数据库"
+
+struct pg_link {
+    struct pg_primary_tracker *primary;
+    PGconn                    *c; /* NULL if the connection was lost. */
+    /* How many times the primary server had been lost when this connection was opened. If that
+     * count has risen since, the connection is replaced. */
+    uint64_t                   epoch;
+    /* In an active/standby pair of machines, the number of the failover by which this process
+     * became active (pg_lease.h). 0 on a single machine. */
+    int64_t                    lease_epoch;
+    /* The number of times this link has connected. Prepared statements are lost at each
+     * reconnect. */
+    uint64_t                   connections;
+    uint64_t                   names; /* Counts the names given to statements and cursors. */
+    bool                       in_transaction;
+    /* The transaction's buffered writes and prefetched results (db_bulk.h), or NULL. */
+    struct pg_bulk_state      *bulk;
+    bool                       has_written; /* The current transaction has written. */
+    bool          was_warned; /* The server has sent a warning during the current request. */
+    bool          was_cut;    /* The last request failed because the connection broke. */
+    /* If true, requests have no time limit. This is for operations on whole tables. */
+    bool          is_patient;
+    /* Points to a cancellation flag: once it is true, requests fail with GZ_BUSY. NULL if requests
+     * cannot be cancelled. */
+    _Atomic bool *is_over;
+};
+
+/* Connects to the primary server. GZ_BUSY: no primary is reachable. GZ_DENIED: the login failed.
+ * GZ_MALFORMED: the URL or the server's version is unusable. *why explains each. */
+enum gz_err pg_link_open(const struct db_server *server, struct pg_link **out, struct buf *why);
+enum gz_err pg_link_open_second_connection(const struct pg_link *link, struct pg_link **out);
+void        pg_link_close(struct pg_link **link); /* Use with DEFER. */
+
+/* Call this before sending anything on link->c. It reconnects if necessary, except inside a
+ * transaction, where it returns GZ_BUSY. */
+enum gz_err pg_link_ensure_connected(struct pg_link *link);
+/* Waits for the result of a PQsend… call that returned `send_result`. out may be NULL. Server
+ * errors are mapped to error codes. Any server error aborts the transaction, and later statements
+ * in it return GZ_IO. */
+enum gz_err pg_link_await_result(struct pg_link *link, int send_result, PGresult **out);
+/* Sends a script in PostgreSQL's own dialect and waits for its result. */
+enum gz_err pg_link_run_sql(struct pg_link *link, const char *sql, PGresult **out);
+
+/* Returns db's libpq connection, for blocking calls and COPY. db must have its own connection, not
+ * one from a pool. Inside a transaction, db_commit also commits whatever is sent this way. */
+PGconn     *pg_link_raw_connection(struct db *db);
+/* Appends the connection string of the primary that db uses, for PostgreSQL's own programs. */
+enum gz_err pg_link_connection_string(const struct db *db, struct buf *out);

@@ -1,0 +1,48 @@
+#include "store/db/schema.h"
+
+// clang-format off
+/* Creates the tables for the agreements to which customers consent, for when each was shown, and
+ * for customers' requests about their data. A request's is_open is 1 or NULL. NULLs never conflict
+ * in a unique index, so only open requests are limited to one of each kind. */
+const char schema_privacy[] =
+    "CREATE TABLE agreement_text ("
+    " id INTEGER PRIMARY KEY,"
+    " agreement INTEGER NOT NULL,"
+    " from_day INTEGER NOT NULL,"
+    " version TEXT NOT NULL,"
+    " scope TEXT NOT NULL,"
+    " receivers TEXT NOT NULL,"
+    " body TEXT NOT NULL,"
+    " needed TEXT NOT NULL,"
+    " free TEXT NOT NULL,"
+    " objection TEXT NOT NULL DEFAULT '',"
+    " written_by INTEGER NOT NULL,"
+    " written_s INTEGER NOT NULL,"
+    " published_by INTEGER NOT NULL DEFAULT 0,"
+    " published_s INTEGER NOT NULL DEFAULT 0,"
+    " UNIQUE (agreement, version)"
+    ") STRICT;"
+    "CREATE TABLE consent_showing ("
+    " matter_id INTEGER NOT NULL REFERENCES matter (id),"
+    " account_id INTEGER NOT NULL,"
+    " person BLOB NOT NULL,"
+    " agreement INTEGER NOT NULL,"
+    " of_effects INTEGER NOT NULL,"
+    " at_s INTEGER NOT NULL,"
+    " version TEXT NOT NULL,"
+    " PRIMARY KEY (matter_id, account_id, person, agreement, of_effects)"
+    ") STRICT, WITHOUT ROWID;"
+    "CREATE TABLE data_request ("
+    " id INTEGER PRIMARY KEY,"
+    " matter_id INTEGER NOT NULL REFERENCES matter (id),"
+    " person BLOB,"
+    " what INTEGER NOT NULL,"
+    " outcome INTEGER NOT NULL DEFAULT 0,"
+    " asked_s INTEGER NOT NULL,"
+    " answered_s INTEGER NOT NULL,"
+    " is_open INTEGER,"
+    " sealed BLOB,"
+    " UNIQUE (matter_id, person, what, is_open)"
+    ") STRICT;"
+    "CREATE INDEX data_request_answered ON data_request (answered_s, id);";
+// clang-format on

@@ -1,0 +1,41 @@
+#include "store/db/schema.h"
+
+// clang-format off
+/* Creates the queue of messages for customers (store/people/customer_message.h), and the tables
+ * that track sending customers' evidence to courts
+ * (store/litigation/customer_evidence_send_queue.h). */
+const char schema_customer_phone[] =
+    "CREATE TABLE customer_message ("
+    " id INTEGER PRIMARY KEY,"
+    " person BLOB NOT NULL CHECK (length(person) = 16),"
+    " kind INTEGER NOT NULL,"
+    " link TEXT NOT NULL,"
+    " once TEXT NOT NULL,"
+    " made_s INTEGER NOT NULL,"
+    " until_s INTEGER NOT NULL,"
+    " next_s INTEGER NOT NULL,"
+    " tries INTEGER NOT NULL DEFAULT 0,"
+    " UNIQUE (person, kind, once)"
+    ") STRICT;"
+    "CREATE INDEX customer_message_due ON customer_message (next_s, id);"
+    "CREATE TABLE kept_evidence ("
+    " uuid TEXT NOT NULL PRIMARY KEY,"
+    " matter_id INTEGER NOT NULL REFERENCES matter (id)"
+    ") STRICT, WITHOUT ROWID;"
+    "CREATE TABLE kept_delivery ("
+    " uuid TEXT NOT NULL,"
+    " suit_id INTEGER NOT NULL,"
+    " PRIMARY KEY (uuid, suit_id)"
+    ") STRICT, WITHOUT ROWID;";
+
+/* Creates the court's table of encrypted evidence files that a plaintiff has sent to the court on
+ * behalf of the defendants (store/court/defendant_evidence_file.h). */
+const char schema_kept_files[] =
+    "CREATE TABLE kept_file ("
+    " id INTEGER PRIMARY KEY,"
+    " filed_id INTEGER NOT NULL,"
+    " file_id INTEGER NOT NULL,"
+    " certificate_id INTEGER NOT NULL,"
+    " UNIQUE (filed_id, file_id)"
+    ") STRICT;";
+// clang-format on

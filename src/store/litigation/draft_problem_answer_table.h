@@ -1,0 +1,18 @@
+/* The staff's answers to the problems that hold up a loan's draft suit, such as changes that a
+ * reviewer or a court has requested. The table is append-only, and each answer is encrypted with
+ * the loan's key. */
+#pragma once
+#include "store/db/db.h"
+
+struct open_item_answer {
+    int64_t      matter_id;
+    struct bytes sealed; /* The encrypted answer. The struct does not own this memory. */
+};
+/* Stores a staff member's answer to a problem that holds up a draft suit. Requires a
+ * transaction. */
+enum gz_err draft_problem_answer_row_add(struct db *db, const struct open_item_answer *a);
+/* Receives one answer to a problem of a draft suit. draft_problem_answer_rows_visit calls it for
+ * each of a loan's answers, oldest first. */
+typedef enum gz_err (*open_item_answer_visitor)(void *ctx, const struct open_item_answer *a);
+enum gz_err draft_problem_answer_rows_visit(struct db *db, int64_t matter_id,
+                                            open_item_answer_visitor visit, void *ctx);

@@ -1,0 +1,62 @@
+/* Caches the entries of the staff's lists. An entry is a suit's summary, or the last result of
+ * checking whether the bank can sue on a defaulted loan. Entries are encrypted with the loan's
+ * keys. A suit's entry is stale once its draft, loan or filings change. pre_suit_screening_queue.h
+ * decides when a loan's entry is stale. */
+#pragma once
+#include "base/buf.h"
+#include "store/db/db.h"
+
+/* Increment this format version to make a new release rebuild all cached list entries. */
+enum { OVERVIEW_FORM = 18 };
+
+struct cached_list_entry {
+    /* suit_id is 0 if the cached list entry is for the loan itself. */
+    int64_t    matter_id, suit_id;
+    /* Rises with each change to any cached list entry, from 1. list_cache_put sets it. */
+    uint64_t   change_number;
+    /* For a suit, a number that changes with its inputs: the sum of the draft's timestamp, the
+     * loan's record count and its edit count. The entry is stale if the current sum differs. 0
+     * marks an invalidated entry. */
+    uint64_t   source_version;
+    uint64_t   filing_version;  /* For a suit: changes as its court filings progress. */
+    struct buf encrypted_entry; /* The encrypted list entry. Empty if there is nothing to list. */
+};
+void cached_list_entry_fini(struct cached_list_entry *o); /* Use with DEFER. */
+
+/* Adds or replaces the cached list entry of this loan or suit. Requires a transaction. */
+enum gz_err list_cache_put(struct db *db, struct cached_list_entry *o);
+/* Stores a suit's rebuilt list entry, unless another entry was stored for that suit since it was
+ * found to be stale. */
+enum gz_err list_cache_put_if_unchanged(struct db *db, struct cached_list_entry *o);
+/* Invalidates a loan's cached list entry, so that the loan is checked again. Use it for changes
+ * that add no record. Requires a transaction. */
+enum gz_err list_cache_invalidate_loan(struct db *db, int64_t matter_id);
+/* Invalidates the cached list entries of all suits that are not filed yet, or for which the court
+ * has requested missing material. Requires a transaction. */
+enum gz_err list_cache_invalidate_pending_suits(struct db *db);
+/* Returns GZ_MISSING if the loan or suit has no cached list entry. */
+enum gz_err list_cache_get(struct db *db, int64_t matter_id, int64_t suit_id,
+                           struct cached_list_entry *out);
+/* The callback for visiting cached list entries. list_cache_visit_changed_entries visits those
+ * whose change number is above after_change_number, in that order. */
+typedef enum gz_err (*cached_list_entry_visitor)(void *ctx, const struct cached_list_entry *o);
+enum gz_err list_cache_visit_changed_entries(struct db *db, uint64_t after_change_number,
+                                             cached_list_entry_visitor visit, void *ctx);
+
+/* Visits the non-empty cached list entries of the loans that have no active suit, in order of
+ * ID. */
+enum gz_err list_cache_visit_unsued_loans(struct db *db, cached_list_entry_visitor visit,
+                                          void *ctx);
+/* Visits the cached list entries of up to max loans that have no active suit, whose debtor was sent
+ * a reminder (loan.notice), and for which robots were never asked to collect data. */
+enum gz_err list_cache_visit_loans_without_rpa_data(struct db *db, size_t max,
+                                                    cached_list_entry_visitor visit, void *ctx);
+
+/* Visits up to max suits whose cached list entry is missing or stale, missing ones first. The
+ * visitor gets IDs and version numbers, but no content. A destroyed loan's suit is included only
+ * until its entry has been emptied. *total receives the number of all such suits. */
+enum gz_err list_cache_visit_stale_suits(struct db *db, size_t max, cached_list_entry_visitor visit,
+                                         void *ctx, size_t *total);
+/* Visits the suits of one loan whose cached list entry is missing or stale. */
+enum gz_err list_cache_visit_stale_suits_of_loan(struct db *db, int64_t loan_id,
+                                                 cached_list_entry_visitor visit, void *ctx);
