@@ -1,6 +1,8 @@
 #!/bin/bash
-# Install what is missing on Debian 12. `install-deps.sh [run|test|campaigns|soak|fuzz|engine]`:
-# what `make run` needs (default), what the targets of the other names need besides.
+# Install what is missing on Debian 12.
+# `install-deps.sh [run|first|test|campaigns|soak|fuzz|engine]`:
+# `run` (default) is for `make run`, `first` for `make test`, and `test` for `make test-all` and
+# `make lint`. The other sets are for the targets of their names.
 # `install-deps.sh libraries` only names those that are compiled against.
 # Where nothing is missing it asks dpkg only, and is done in a fraction of a second.
 set -euo pipefail
@@ -15,11 +17,12 @@ run="make gcc libc6-dev dpkg-dev meson ninja-build pkgconf git ca-certificates o
      libharfbuzz-bin fontconfig fonts-noto-cjk fonts-dejavu-core fonts-babelstone-han
      python3-reportlab python3-pil python3-yaml libfaketime
      clang lld python3-venv chromium chromium-driver chromium-headless-shell libnss3-tools"
-test="g++ curl qpdf zbar-tools softhsm2 openssh-client gnupg nodejs valgrind
-      iproute2 nftables nginx-light debootstrap vde-switch vde-wirefilter
-      clang-tidy-14 clang-format-14 shellcheck ccache time python3-aiosmtpd
-      postgresql python3-psycopg2 python3-markdown-it maven default-jdk-headless
-      fonts-arphic-ukai fonts-arphic-uming fonts-wqy-zenhei fonts-ocr-b python3-jsonschema
+first="g++ curl qpdf zbar-tools softhsm2 gnupg nodejs valgrind nginx-light time
+       python3-markdown-it python3-jsonschema"
+test="$first openssh-client iproute2 nftables debootstrap vde-switch vde-wirefilter
+      clang-tidy-14 clang-format-14 shellcheck ccache python3-aiosmtpd
+      postgresql python3-psycopg2 maven default-jdk-headless
+      fonts-arphic-ukai fonts-arphic-uming fonts-wqy-zenhei fonts-ocr-b
       python3-openpyxl prometheus slapd zip ansible-lint"
 # Go, for the tests with software of others, is not here: Debian 12 has 1.19, they need 1.24. Where
 # a newer one is on the PATH they run, else they are counted as skipped.
@@ -31,13 +34,14 @@ fuzz="libclang-rt-14-dev"
 
 case "${1:-run}" in
     run) wanted=$run ;;
+    first) wanted="$run $first" ;;
     test | wide) wanted="$run $test" ;;
     campaigns) wanted="$run $test $campaigns" ;;
     soak) wanted="$run $test $soak" ;;
     engine) wanted="$run golang-go" ;;
     fuzz) wanted="$run $test $fuzz" ;;
     libraries) printf '%s\n' $run | grep 'lib.*-dev$'; exit ;;
-    *) echo "usage: $0 [run|test|campaigns|soak|fuzz|engine|libraries]" >&2; exit 2 ;;
+    *) echo "usage: $0 [run|first|test|campaigns|soak|fuzz|engine|libraries]" >&2; exit 2 ;;
 esac
 
 if ! command -v dpkg-query >/dev/null; then
@@ -53,14 +57,14 @@ install_pages() {
     folder=$(cd "$(dirname "$0")/../web" && pwd)
     lock=$(sha256sum "$folder/package-lock.json" | cut -d' ' -f1)
     [ "$lock" = "$(cut -d' ' -f1 "$folder/node_modules/.lock" 2>/dev/null)" ] && return
-    echo "Installing what the pages are built with (npm)"
+    echo "Installing the npm packages of the web UI"
     log=$(mktemp)
     if node=$("$(dirname "$0")/node.sh" install 2>"$log") &&
         (cd "$folder" && PATH=$node:$PATH npm ci >"$log" 2>&1 </dev/null); then
         echo "$lock" >"$folder/node_modules/.lock"
     else
         tail -20 "$log" >&2
-        echo "The pages are left out: npm could not install them (see above)." >&2
+        echo "The web UI is left out: npm could not install its packages (see above)." >&2
     fi
     rm -f "$log"
 }
@@ -82,21 +86,18 @@ if [ "$(id -u)" -ne 0 ]; then
     echo "  sudo $command" >&2
     exit 1
 fi
-echo "Installing Debian packages:$missing"
+echo "Installing $(wc -w <<<"$missing") Debian packages (tools/install-deps.sh lists them)"
 export DEBIAN_FRONTEND=noninteractive
 log=$(mktemp)
 trap 'rm -f "$log"' EXIT
-echo "  apt-get update"
 if ! apt-get update </dev/null >"$log" 2>&1; then
     cat "$log" >&2
     echo "apt-get update failed: check network and /etc/apt/sources.list, then try again." >&2
     exit 1
 fi
-echo "  $command"
 if ! $command </dev/null >"$log" 2>&1; then
     tail -40 "$log" >&2
     echo "apt-get install failed (see above): nothing was built." >&2
     exit 1
 fi
-echo "  done"
 install_pages

@@ -1,6 +1,6 @@
 #!/bin/bash
-# What images are recognised with, into FOLDER: `install-recognition.sh FOLDER`. That is the library
-# of ONNX Runtime, from PyPI, and three models of PP-OCR, which come
+# `install-recognition.sh FOLDER` installs what OCR needs: the library of ONNX Runtime, from PyPI,
+# and three models of PP-OCR, which come
 # - from the folder RECOGNITION_MODELS, where that is set: as their publisher's repositories lie
 #   in it (*det*/inference.onnx, *rec*/inference.onnx with inference.yml), or as this script leaves
 #   them; of two that read text the smaller one skims it, which can be left out;
@@ -41,7 +41,7 @@ case "$processor" in
         platform=manylinux_2_28_aarch64
         library=35c7c7b0ac2e02001d28fab6c9fc24e9abc5e6faa35e6e19c63cecf1406ba89f ;;
     *)
-        echo "Image recognition is left out: there is no library for $processor." >&2
+        echo "OCR is left out: there is no library for $processor." >&2
         exit 77 ;;
 esac
 library="onnxruntime==1.26.0 --hash=sha256:$library"
@@ -172,7 +172,7 @@ fetch_packages() { # NAMES WITH DIGESTS, a line each
         --only-binary :all: --python-version 3.11 --platform "$platform" --platform any \
         -d "$work" -r "$work/packages" >"$work/log" 2>&1 </dev/null; then
         tail -5 "$work/log" >&2
-        echo "Image recognition is left out: its packages could not be fetched from PyPI (see" \
+        echo "OCR is left out: its packages could not be fetched from PyPI (see" \
             "above). \`make build\` tries again." >&2
         exit 77
     fi
@@ -197,7 +197,7 @@ has_library || packages=$library
 if [ -n "${RECOGNITION_MODELS:-}" ]; then
     take_folder "$RECOGNITION_MODELS"
 elif ! has_models; then
-    echo "Fetching what images are recognised with (once)"
+    echo "Downloading the OCR models (once)"
     if ! take_published "$hub" from_hub; then
         echo "$hub does not give the models of PaddlePaddle: taking $for_tests." \
             "RECOGNITION_MODELS=FOLDER names others."
