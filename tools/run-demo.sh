@@ -22,7 +22,8 @@
 #   COLLECT=N       the robot collects the facts of only N of the six loans that are left
 #   ONCE=1          ends with the status of the main job; else it stays until Ctrl-C
 #   GUZHENG=P       the program; AGAIN=COMMAND: what started this, for what is said to people
-# A second start keeps everything and takes seconds.
+# A second start keeps everything and takes seconds. The terminal gets a line for each step. Their
+# output goes to steps.txt in the folder, and all addresses and accounts go to guide.txt.
 set -uo pipefail
 home=$(cd "$(dirname "$0")/.." && pwd) # has tools, sandbox and data
 export PYTHONDONTWRITEBYTECODE=1       # where it is installed, that belongs to somebody else
@@ -62,10 +63,51 @@ clock=() # before a command: at another time than now
 declare -A database_urls=()
 declare -A drawing=() # folder of batch files: the process that draws it, while it does
 
-bold= plain=
-[ -t 1 ] && bold=$'\033[1m' plain=$'\033[0m'
-say() { printf '\n%s%s%s\n' "$bold" "$*" "$plain"; }
-fail() { echo "错误：$*" >&2; exit 1; }
+step_title= step_began= step_offset= ticker=
+
+exec 6>&2 7>&1 # the terminal, which stays reachable after the output has been sent to steps.txt
+bold= plain= clear_line=
+[ -t 7 ] && bold=$'\033[1m' plain=$'\033[0m' clear_line=$'\r\033[K'
+
+stop_ticker() {
+    [ -z "$ticker" ] || { kill "$ticker" && wait "$ticker"; } 2>/dev/null
+    ticker=
+    printf %s "$clear_line" >&7
+}
+
+say() { stop_ticker && printf '%s\n' "$@" >&7; }
+
+# On a terminal, the running step shows this text and counts its seconds.
+progress() {
+    [ -t 7 ] || return 0
+    stop_ticker
+    while printf '%s%s%s …… %d 秒' "$clear_line" "$step_title" "${1:+：$1}" $((SECONDS - step_began))
+    do sleep 1; done >&7 9>&- &
+    ticker=$!
+}
+
+begin_step() { # title
+    step_title=$1 step_began=$SECONDS
+    printf '\n== %s\n' "$1"
+    step_offset=$(stat -c %s "$folder/steps.txt")
+    progress
+}
+
+end_step() { # result, which is optional
+    say "$step_title${1:+：$1}（$((SECONDS - step_began)) 秒）"
+    step_title=
+}
+
+# A step that fails shows the end of its output, which has the cause.
+fail() {
+    stop_ticker
+    [ -z "$step_title" ] || {
+        echo "$step_title：失败，完整输出见 $folder/steps.txt"
+        tail -c +$((step_offset + 1)) "$folder/steps.txt" | tail -n 60
+    } >&6
+    echo "错误：$*" >&6
+    exit 1
+}
 
 # Children end first with SIGTERM and get ten seconds to sync and close.
 stop_children() {
@@ -83,12 +125,13 @@ stop_children() {
 
 stop() {
     trap - EXIT INT TERM
+    stop_ticker
     [ ${#drawing[@]} -eq 0 ] || kill "${drawing[@]}" 2>/dev/null
     stop_children
     [ ${#server[@]} -eq 0 ] || { kill "${server[@]}" && wait "${server[@]}"; } 2>/dev/null
 }
 trap stop EXIT
-trap 'echo; say "正在停止……"; stop; exit 0' INT TERM
+trap 'say "" "正在停止……"; stop; exit 0' INT TERM
 
 port_is_taken() { (exec 3<>"/dev/tcp/127.0.0.1/$1") 2>/dev/null; }
 
@@ -124,7 +167,7 @@ draw() { # name of the folder, program, its arguments
     shift
     rm -rf "$new"
     "$@" --now "$(date +%s)" --signer "$folder/signer" --mappings "$folder/bank/mappings" \
-        "$new" >/dev/null 9>&- &
+        "$new" 6>&- 7>&- 9>&- &
     drawing[$name]=$!
 }
 
@@ -155,8 +198,6 @@ prepare_seal() {
 	END
 }
 
-without_witnesses() { if [ "$ledger" = log ]; then cat; else sed -n 1,2p; fi; }
-
 # A folder stays with the ledger that it began with.
 check_ledger() {
     local kept=$ledger
@@ -164,7 +205,7 @@ check_ledger() {
     [ ! -d "$folder/chain" ] || kept=chain
     [ "$kept" = "$ledger" ] || fail "$folder 建立时用的账本是 $kept；请用 LEDGER=$kept，或换一个目录"
     [ "$ledger" = chain ] || return
-    "$program" engine version >/dev/null || exit 1
+    "$program" engine version || fail "缺少共识引擎，见上"
     mkdir -p "$folder/chain"
 }
 
@@ -179,17 +220,14 @@ prepare_chain() {
 
 prepare() {
     if [ ! -f "$folder/policy" ]; then
-        say "一、建立演示联盟：银行一家，高级、中级、基层法院各一（密码套件 $suite)"
         "$home/tools/demo/electronic_signature.py" "$folder/signer" || fail "无法建立演示签章"
         touch "$folder/past" # to be played back; gone when that is done
         set_clock "7 months ago" # before the first loan that make_overdue.py tells of
         "${clock[@]}" "$program" init-demo --suite "$suite" --folder "$folder" \
-            --base-port "$base_port" | without_witnesses || fail "无法建立演示联盟"
+            --base-port "$base_port" || fail "无法建立演示联盟"
         cp "$folder/signer/root.pem" "$folder/bank/roots/" || fail "无法建立演示签章"
         prepare_seal
         echo "$base_port" >"$folder/base-port"
-    else
-        say "一、演示联盟已在 $folder，继续使用"
     fi
 }
 
@@ -202,12 +240,12 @@ start_database() {
         fail "$folder 建立时用的数据库是 $kept；请用 DATABASE=$kept，或换一个目录"
     [ "$database" = postgres ] || return
     exec 8< <(exec setsid setpriv --pdeathsig TERM "$home/tools/demo/postgres.py" start \
-        "$folder/postgres" bank court 9>&-)
+        "$folder/postgres" bank court 6>&- 7>&- 9>&-)
     server=($!)
     while read -r name url <&8 && [ "$name" != ready ]; do database_urls[$name]=$url; done
     exec 8<&-
     [ "$name" = ready ] || fail "无法启动 PostgreSQL，见上"
-    say "数据库：PostgreSQL，在 $folder/postgres，随演示启动和停止"
+    echo "数据库：PostgreSQL，在 $folder/postgres，随演示启动和停止"
 }
 
 add_database() { # configuration, name of the database
@@ -219,7 +257,7 @@ start() { # name command…
     local name=$1
     shift
     mkdir -p "$folder/log"
-    "${clock[@]}" "$@" >>"$folder/log/$name.log" 2>&1 9>&- &
+    "${clock[@]}" "$@" >>"$folder/log/$name.log" 2>&1 6>&- 7>&- 9>&- &
     children+=($!)
     echo "  $name  进程 $!  日志 $folder/log/$name.log"
 }
@@ -322,26 +360,26 @@ confirm_judgment() {
 # at which time of the day the bank recorded what had happened.
 play_back() {
     [ -f "$folder/past" ] || return
-    say "二、违约贷款，各事件均在发生时存证：银行与法院的时钟拨回当日"
+    begin_step "拨回时钟，逐日存证违约贷款的各个事件"
     drawn overdue
-    local day batches step config=$folder/bank/config.yaml
+    local days day played=0 batches step config=$folder/bank/config.yaml
     # A played day lasts seconds. A tally that began at its end would be cosigned weeks later.
     grep -q '^files_in_by:' "$config" || echo "files_in_by: '23:59'" >>"$config"
-    for day in $(basename -a "$folder"/{overdue,decided}/*/ | grep '^[0-9]' | sort -u); do
+    mapfile -t days < <(basename -a "$folder"/{overdue,decided}/*/ | grep '^[0-9]' | sort -u)
+    for day in "${days[@]}"; do
+        played=$((played + 1))
+        progress "第 $played/${#days[@]} 天"
         batches=$folder/overdue/$day
         [ -d "$batches" ] || batches=$folder/decided/$day
         [ -f "$batches.taken" ] && continue
         set_clock "$day 10:00 +0800"
         if step=$(grep -soP "(filed|decided)(?=\": \"$day)" "$folder/decided/plan.json"); then
-            play_court_day "$day" "$step" >/dev/null
+            play_court_day "$day" "$step"
         else
-            start_all >/dev/null
-            [ ! -d "$folder/decided/$day" ] || take "$folder/decided/$day" >/dev/null
+            start_all
+            [ ! -d "$folder/decided/$day" ] || take "$folder/decided/$day"
         fi
-        if [ -d "$folder/overdue/$day" ]; then
-            take "$batches" >/dev/null
-            echo "  $day  $(records)"
-        fi
+        [ ! -d "$folder/overdue/$day" ] || take "$batches"
         wait_for "记录固证" all_is_cosigned
         stop_children
     done
@@ -350,6 +388,7 @@ play_back() {
     rm -f "$folder/bank/compared.json" # the played days had no nights, and so no comparisons
     rm -f "$folder/bank/drills.json"   # nor drills
     clock=()
+    end_step "$played 天"
 }
 
 add_pages() { # configuration, which port after the first
@@ -457,7 +496,7 @@ admit_callers() {
     "${admit[@]}" app || fail "无法登记手机银行"
     make_http_key "$folder/core" core.demo
     has_core_caller=1
-    "${admit[@]}" core || { has_core_caller= && echo "演示接入方 core.demo 未登记，原因见上"; }
+    "${admit[@]}" core || { has_core_caller= && say "演示接入方 core.demo 未登记，见 $folder/steps.txt"; }
 }
 
 # The courts' platform, where the consortium has one.
@@ -500,24 +539,23 @@ take_overdue() {
 }
 
 load() {
-    say "六、载入其余虚构贷款的批量文件（授权、征信查询、影像、核验、合同、放款、计划、还款、催收；GB 18030)"
-    [ -f "$folder/batch.taken" ] && echo "均已载入：$folder/batch"
+    begin_step "载入其余贷款的批量文件"
     drawn batch
     take "$folder/batch"
+    end_step
 }
 
 certify() {
-    say "七、出具存证证书（原件存放在同一目录）"
+    begin_step "出具存证证书"
     local now
     now=$(records)
-    if [ -d "$folder/certificates" ] && [ "$now" = "$(cat "$folder/certified" 2>/dev/null)" ]; then
-        echo "均已出具：$folder/certificates"
-        return
+    if [ ! -d "$folder/certificates" ] || [ "$now" != "$(cat "$folder/certified")" ]; then
+        "$program" certificate --socket "$socket" --all --every -o "$folder/certificates" ||
+            fail "无法出具证书"
+        chmod -R a+rX "$folder/certificates" # of invented people: a browser may be another user's
+        echo "$now" >"$folder/certified"
     fi
-    "$program" certificate --socket "$socket" --all --every -o "$folder/certificates" ||
-        fail "无法出具证书"
-    chmod -R a+rX "$folder/certificates" # of invented people: a browser may be another user's
-    echo "$now" >"$folder/certified"
+    end_step "证书和原件在 $folder/certificates"
 }
 
 password_of() { sed -n "s/^$1 //p" "$folder/accounts" 2>/dev/null; }
@@ -585,7 +623,7 @@ for matter in json.load(open(sys.argv[1], encoding="utf-8"))["matters"][:4]:
 }
 
 sue() {
-    say "四、其中四笔进入诉讼：筛查、计算、文书、证据；于雅静起草，冯志强复核"
+    begin_step "起草并复核四件诉讼"
     local reference contracts
     if [ ! -d "$folder/cases" ]; then
         mkdir -p "$folder/cases.new"
@@ -598,30 +636,33 @@ sue() {
         mv "$folder/cases.new" "$folder/cases"
     fi
     [ "$(find "$folder/cases" -name complaint.pdf | wc -l)" -ge 4 ] || fail "起草的诉讼不足四件"
-    echo "文书在 $folder/cases：起诉状、要素表、证据清单、利息计算表等"
+    end_step "文书在 $folder/cases"
 }
 
 file_suits() {
-    say "五、加盖电子印章，向法院提交：受理平台逐项核验证据、签发回执，立案窗口受理，办案系统分配案号"
+    begin_step "盖章并提交法院"
     if [ ! -f "$folder/court-high/platform.yaml" ]; then
-        echo "$folder 建立时尚无法院受理平台；如需演示此步骤：请先删除该目录，再执行 $again"
+        end_step "跳过；$folder 建立较早，删除该目录后重新启动即可演示"
         return
     fi
     "$home/tools/demo/file_suits.py" "$program" "$folder" || fail "诉讼未全部立案"
-    echo "法院的答复在 $folder/cases/*/filing.json"
-    "$home/tools/demo/add_borrowers.py" "$program" "$folder" || fail "无法建立借款人的账号"
+    "$home/tools/demo/add_borrowers.py" "$program" "$folder" >"$folder/borrowers" ||
+        fail "无法建立借款人的账号"
+    end_step "证据核验通过，均已取得案号"
 }
 
 contest() {
     is_contested || return
     local court judge
-    echo "其中一件有争议：借款人在法院的页面答辩并提交收条，保证人尚未答辩"
+    begin_step "一名借款人答辩并提交收条"
     "$home/tools/demo/contest_case.py" "$program" "$folder" "$party_port" "$identity_port" ||
         fail "无法建立有争议的案件"
-    [ -f "$folder/contested" ] || return
-    read -r _ _ _ court judge <"$folder/contested"
-    add_account judge judge "$judge" "$court" \
-        court account --config "$folder/court-high/platform.yaml"
+    if [ -f "$folder/contested" ]; then
+        read -r _ _ _ court judge <"$folder/contested"
+        add_account judge judge "$judge" "$court" \
+            court account --config "$folder/court-high/platform.yaml"
+    fi
+    end_step
 }
 
 # The contracts that are left to whoever opens the pages.
@@ -632,9 +673,9 @@ for matter in json.load(open(sys.argv[1], encoding="utf-8"))["matters"][4:10]:
 }
 
 start_robot() {
-    say "八、机器人到信贷台账、影像平台、客户系统采集其余几笔的立案信息（可在网页“RPA 机器人”中查看进度）"
+    begin_step "启动 RPA 机器人"
     if [ ! -x /usr/bin/chromedriver ] || [ ! -f "$folder/court-high/platform.yaml" ]; then
-        echo "缺少浏览器驱动（Debian 软件包 chromium-driver），或该目录建立较早：跳过此步骤"
+        end_step "跳过；缺少软件包 chromium-driver，或该目录建立较早"
         return
     fi
     "$home/tools/demo/robot_accounts.sh" "$program" "$folder" $((base_port + 6)) ||
@@ -644,6 +685,8 @@ start_robot() {
     mapfile -t contracts < <(to_collect)
     password_of yu | "$program" robot collect "${contracts[@]:0:${COLLECT:-6}}" --user yu \
         --socket "$socket"
+    end_step "它在后台采集其余贷款的立案信息"
+    "$program" status --socket "$socket" | grep '^识别 ' >&7 # only if scans cannot be read
 }
 
 # The contract that was signed last: its number, which names its file, begins with the day.
@@ -661,27 +704,23 @@ pick() {
 verify() { # expected status, then the arguments of verify
     local expected=$1
     shift
-    echo "\$ $program verify --policy $folder/policy $*"
+    printf '\n$ %s\n' "$program verify --policy $folder/policy $*"
     "$program" verify --policy "$folder/policy" "$@"
-    local status=$?
-    echo "（退出码 $status)"
-    [ "$status" -eq "$expected" ] || fail "应为退出码 $expected"
+    [ $? -eq "$expected" ] || fail "核验的退出码应为 $expected"
 }
 
-show() {
+verify_and_alter() {
+    begin_step "离线核验一份证书"
     pick
-    say "九、离线核验其中一份：只需策略、证书、原件，不必信任银行"
-    verify 0 "$certificate" "$original"
-
     local altered=$folder/altered
     mkdir -p "$altered"
-    say "十、篡改测试：在证书的金额后添加一个零"
-    "$home/tools/demo/alter.py" "$certificate" "$altered/amount.gzcert" || fail "无法改动副本"
+    "$home/tools/demo/alter.py" "$certificate" "$altered/amount.gzcert" &&
+        "$home/tools/demo/flip-byte.py" "$original" "$altered/contract.pdf" || fail "无法改动副本"
+    verify 0 "$certificate" "$original"
     verify 1 "$altered/amount.gzcert" "$original"
-
-    say "十一、篡改测试：仅改动合同原件的一个字节"
-    "$home/tools/demo/flip-byte.py" "$original" "$altered/contract.pdf" || fail "无法改动副本"
     verify 1 "$certificate" "$altered/contract.pdf"
+    end_step
+    say "  证书与合同均未改动：有效" "  证书的金额后多一个零：无效" "  合同改动一个字节：无效"
 }
 
 page_opens() { # port
@@ -705,11 +744,7 @@ show_decided() {
 # Where people begin, with an account for each role.
 show_pages() {
     local desk=http://127.0.0.1:$((base_port + 7)) bench=http://127.0.0.1:$((base_port + 8))
-    wait_for "网页" port_is_taken $((base_port + 7)) # the bank answers its commands before
-    if ! page_opens $((base_port + 7)) 2>/dev/null; then
-        echo "  不可用：编译时缺少 npm，程序不含网页"
-        return
-    fi
+    echo "网页（人物均为虚构）："
     row() { printf '  %s  %-29s  %-18s  %s\n' "$@"; }
     echo "  角色            地址                           账号                密码"
     row "银行 · 经办   " "$desk/" yu "$(password_of yu)"
@@ -719,11 +754,13 @@ show_pages() {
         row "法院 · 立案   " "$bench/" clerk-9922 "$(password_of clerk-9922)"
     [ ! -f "$folder/court-high/platform.yaml" ] ||
         row "模拟办案系统  " "http://127.0.0.1:$((base_port + 6))/ajgl/" - -
-    local borrower # has an account as soon as somebody is sued
-    borrower=$(grep -m1 -oE '^[0-9]{17}[0-9X]' "$folder/accounts")
-    [ -z "$borrower" ] ||
-        row "借款人 · 手机 " "$customer_url/phone" "$borrower" "$(password_of "$borrower")"
-    [ -z "$borrower" ] || row "模拟手机银行  " "http://127.0.0.1:$app_port/" "$borrower" -
+    local borrower= other # the first is sued, and the second is not
+    { read -r borrower && read -r other; } <"$folder/borrowers"
+    if [ -n "$borrower" ]; then
+        row "借款人 · 被诉 " "$customer_url/phone" "$borrower" "$(password_of "$borrower")"
+        row "借款人 · 未诉 " "$customer_url/phone" "$other" "$(password_of "$other")"
+        row "模拟手机银行  " "http://127.0.0.1:$app_port/" "$borrower" -
+    fi
     row "任何人 · 核验 " "$customer_url/verify" - -
     echo "  其他角色的密码见 $folder/accounts："
     echo "    银行：负责人 liang，消保岗 ruolan，财务岗 huimin，安全管理员 wanqing，审计管理员 zhengping"
@@ -748,8 +785,9 @@ show_pages() {
 next_offline() {
     local digest=sm3
     [ "$suite" = intl ] && digest=sha256
-    say "可继续尝试："
     cat <<EOF
+
+可尝试的命令：
   $program verify --policy $folder/policy $folder/certificates        # 整个文件夹，逐份核验并互相比对
   $program verify --policy $folder/policy --lang en $certificate $original
   $program verify --policy $folder/policy --json $certificate $original
@@ -787,9 +825,20 @@ show_signed_push() {
     [ -n "$has_core_caller" ] || return
     local url=http://127.0.0.1:$calls_port push=$home/sandbox/core_push.py key
     key=$(realpath "$folder")/core
-    say "签名接口：以接入方 core.demo 推送一笔还款；第二行供 C、Python、Java 客户端的示例使用"
+    echo
+    echo "签名接口：以接入方 core.demo 推送一笔还款；第二行供 C、Python、Java 客户端的示例使用"
     printf '  %q %s %q HK-DEMO-0001\n' "${push#"$PWD/"}" "$url" "$key.pem"
     printf '  export BANK_URL=%s SIGNING_KEY=%q VKEY=%s\n' "$url" "$key.pem" "$(cat "$key.vkey")"
+}
+
+show_first_step() {
+    say "" "核验报告和各步骤的输出：$folder/steps.txt" "其他网址、账号和可尝试的命令：$folder/guide.txt" ""
+    if ! page_opens $((base_port + 7)); then
+        say "网页不可用：编译时缺少 npm，程序不含网页。"
+        return
+    fi
+    say "$bold请先打开 http://127.0.0.1:$((base_port + 7))/ ，账号 yu，密码 $(password_of yu)$plain" \
+        "机器人采集完毕的贷款在“诉讼案件”中显示为“可起诉”；操作步骤见 README。"
 }
 
 courts="court-high court-intermediate court-basic"
@@ -800,10 +849,14 @@ socket=$folder/bank/bank.sock
 command -v "$program" >/dev/null || fail "未找到 $program：请先执行 make build"
 lock
 choose_port
+: >"$folder/steps.txt"
+exec >>"$folder/steps.txt" 2>&1
+begin_step "建立演示联盟（一家银行、三家法院）"
 check_ledger
 start_database
 prepare
 prepare_chain
+end_step "数据在 $folder"
 add_database "$folder/bank/config.yaml" bank
 add_database "$folder/court-high/platform.yaml" court
 # Versions that did not note what was taken made certificates of it.
@@ -814,8 +867,8 @@ decided=()
 draw overdue "$home/tools/demo/make_overdue.py" --archive "$folder/archive" "${decided[@]}"
 draw batch "$home/tools/demo/make_portfolio.py" --loans "${LOANS:-20}"
 play_back
+begin_step "启动各进程"
 prepare_suits
-say "三、启动各进程（仅本机回环地址，端口 $base_port 起）"
 # It was off in the nights since its last start, so their comparisons are not missed.
 rm -f "$folder/bank/compared.json"
 start_identity_service
@@ -824,32 +877,27 @@ set_customer_pages
 start_app
 start_all
 make_accounts
-say "网页已可访问；其余内容继续准备中："
-show_pages
+wait_for "网页" port_is_taken $((base_port + 7)) # the bank answers its commands before
 confirm_judgment
 admit_callers
 start_case_system
 take_overdue
 "$home/tools/demo/publish_agreements.py" "$program" "$folder" $((base_port + 7)) ||
-    echo "授权文本未发布：请在“协议文本”页面起草并发布"
+    say "授权文本未发布：请在“协议文本”页面起草并发布"
+end_step "仅监听本机，端口从 $base_port 起"
 sue
 file_suits
 contest
 load
 certify
 start_robot
-show
-"$program" status --socket "$socket" | grep '^识别 ' || true # only if scans cannot be read
-next_offline
+verify_and_alter
+(umask 077 && { show_pages; next_offline; next_online; show_signed_push; } >"$folder/guide.txt")
+show_first_step
 if [ "${ONCE:-}" = 1 ]; then
-    echo "  $again    # 进程保持运行，可访问网页，可查询、出证、对账"
-    say "完成。"
+    say "演示已完成，各进程随即停止。打开网页前，请先执行 $again"
     exit 0
 fi
-next_online
-show_signed_push
-say "网页："
-show_pages
 say "各进程继续运行；按 Ctrl-C 停止。"
 while :; do
     wait -n

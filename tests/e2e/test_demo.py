@@ -212,8 +212,23 @@ def check_contested(check, folder, port):
           and shown["court"]["party_page"] == f"http://127.0.0.1:{port + 9}/party", shown)
 
 
-def check_signed_push(check, said, port):
-    push, variables = said.partition("签名接口：")[2].splitlines()[1:3]
+def check_screen(check, folder, said):
+    lines = said.replace(str(folder), "var/demo").splitlines()
+    columns = max(sum(1 if c.isascii() else 2 for c in line) for line in lines)
+    check("what it prints fits one screen", len(lines) < 24 and columns <= 80, said)
+    passwords = dict(map(str.split, (folder / "accounts").read_text("utf-8").splitlines()))
+    check("it ends with one address and its account", said.count("http://") == 1
+          and f"账号 yu，密码 {passwords['yu']}" in lines[-3], said)
+    steps, guide = (folder / "steps.txt").read_text("utf-8"), folder / "guide.txt"
+    check("the three reports are saved, and no password with them",
+          steps.count(" verify --policy ") >= 3
+          and not any(password in steps for password in passwords.values()), steps[-3000:])
+    check("the other accounts are in a file that only its owner reads",
+          passwords["judge"] in guide.read_text("utf-8") and guide.stat().st_mode & 0o777 == 0o600)
+
+
+def check_signed_push(check, guide, port):
+    push, variables = guide.read_text("utf-8").partition("签名接口：")[2].splitlines()[1:3]
     done = subprocess.run(["bash", "-ec", f'{push}\n{variables}\necho "$BANK_URL ${{VKEY%%+*}}"'],
                           capture_output=True, text=True, check=False)
     check("the printed command pushes a signed record to the fixed port", done.returncode == 0
@@ -229,11 +244,12 @@ def check_second_start(check, folder, environment):
         try:
             said = until(lambda: log.read_text("utf-8", errors="replace"),
                          lambda text: "按 Ctrl-C" in text or demo.poll() is not None, seconds=600)
+            steps = (folder / "steps.txt").read_text("utf-8")
             if check("again: nothing is handed in twice", demo.poll() is None
-                     and "已有" not in said and statuses(folder) == cases, said[-2000:]):
+                     and "已有" not in steps and statuses(folder) == cases, said[-2000:]):
                 check_contested(check, folder, int(environment["BASE_PORT"]))
                 check_decided(check, folder, int(environment["BASE_PORT"]))
-                check_signed_push(check, said, int(environment["BASE_PORT"]))
+                check_signed_push(check, folder / "guide.txt", int(environment["BASE_PORT"]))
         finally:
             demo.terminate()
 
@@ -250,7 +266,7 @@ def check_make_run(check, suite):
                                   capture_output=True, check=False, stdin=subprocess.DEVNULL)
         first = start()
         if check("make run", first.returncode == 0, first.stdout[-2000:] + first.stderr[-2000:]):
-            check("the days that are played back count their records", "  记录  " in first.stdout)
+            check_screen(check, folder, first.stdout + first.stderr)
             check_defaults(check, folder)
             check_cases(check, folder)
             check_second_start(check, folder, environment)

@@ -61,7 +61,8 @@ def last_lines(folder):
     """Of every log. A process that has crashed leaves its report there."""
     return "".join(f"\n--- {log.name}\n" + "\n".join(
         log.read_text("utf-8", errors="replace").splitlines()[-LOG_LINES:])
-        for log in [*(folder / "demo/log").glob("*.log"), folder / "run.log"])
+        for log in [*(folder / "demo/log").glob("*.log"), folder / "demo/steps.txt",
+                    folder / "run.log"])
 
 
 def run_scripts(check, demo, names):

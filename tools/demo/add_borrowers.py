@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Accounts for the phone's pages: a borrower who is sued, one who is not, and the defendants of the
 decided suits. `add_borrowers.py PROGRAM FOLDER`: identity numbers and random passwords stand in
-FOLDER/accounts; who has an account keeps it."""
+FOLDER/accounts; who has an account keeps it. The script prints the first two identity numbers."""
 import csv
 import json
 import secrets
@@ -57,9 +57,9 @@ def password_of(program: str, folder: Path, number: str) -> str:
 
 def main() -> None:
     program, folder = sys.argv[1], Path(sys.argv[2])
-    print("手机页面 /phone，用身份证号码登录：")
-    for number, word in ((sued(folder), "有诉讼，法院送达后显示"), (not_sued(folder), "没有诉讼")):
-        print(f"  {number}  {password_of(program, folder, number)}  {word}")
+    for number in sued(folder), not_sued(folder):
+        password_of(program, folder, number)
+        print(number)
     for row in parties(folder / "decided"):
         password_of(program, folder, row["证件号码"])
 
