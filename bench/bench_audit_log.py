@@ -12,8 +12,8 @@ import time
 from pathlib import Path
 from typing import Any
 
-from support.bank.audit_log import add_account, opened
-from support.bank.bank_pages import PASSWORD, Pages
+from support.bank.audit_log import add_staff_account, open_sqlite
+from support.bank.bank_pages import PASSWORD, BankPageClient
 from support.consortium import Consortium, free_ports
 from support.waiting import until
 
@@ -49,7 +49,7 @@ BY_NAME: dict[str, dict[str, Any]] = {
 
 
 def fill(database: Path, lines: int) -> None:
-    with opened(database) as db:
+    with open_sqlite(database) as db:
         db.executescript("PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA threads = 2;"
                          "PRAGMA cache_size = -500000")
         indexes = db.execute("SELECT name, sql FROM sqlite_schema WHERE type = 'index'"
@@ -63,7 +63,7 @@ def fill(database: Path, lines: int) -> None:
         db.execute("PRAGMA journal_mode = WAL")
 
 
-def time_searches(auditor: Pages, searches: dict[str, dict[str, Any]]) -> None:
+def time_searches(auditor: BankPageClient, searches: dict[str, dict[str, Any]]) -> None:
     for name, conditions in searches.items():
         begin = time.monotonic()
         status, found = auditor.ask("POST", "log", conditions)
@@ -80,12 +80,12 @@ def main() -> None:
         with open(config, "a", encoding="utf-8") as file:
             file.write(f"pages_port: {port}\n")
         chain.start_all()
-        add_account(config, "fei", "费思远", "auditor", "银行工作台", PASSWORD)
+        add_staff_account(config, "fei", "费思远", "auditor", "银行工作台", PASSWORD)
         chain.stop("bank")
         fill(chain.chain / "bank/bank.sqlite", lines)
         started = time.monotonic()
         chain.start("bank")
-        auditor = Pages(port, "fei")
+        auditor = BankPageClient(port, "fei")
         time_searches(auditor, SEARCHES)
         until(lambda: auditor.ask("GET", "log")[1]["count"] >= lines, seconds=1800)
         row("the full comparison", (time.monotonic() - started) * 1000)

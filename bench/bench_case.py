@@ -13,9 +13,9 @@ from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
 from typing import Any
 
-from support.bank.branch import Branch
+from support.bank.suit_corrections import BankWithWebUi
 from support.consortium import Consortium
-from support.loans.claim_examples import Loan, push
+from support.loans.claim_examples import ExampleLoan, push_example_loans
 
 from bench_looks import TODAY, due, record
 from bench_pages import Browser, add_copies, make_originals, wait_until
@@ -35,13 +35,13 @@ JUDGMENT: list[dict[str, Any]] = [
     {"code": "decision_served", "party": 2}, {"code": "effective"}, {"code": "enforcement"}]
 
 
-def long_loan(n: int) -> Loan:
+def long_loan(n: int) -> ExampleLoan:
     begin = TODAY - timedelta(days=30 * MONTHS + 60)
     days = [begin + timedelta(days=30 * month) for month in range(1, MONTHS + 1)]
     terms = {"amount": f"{MONTHS * 5000}.00", "rate": "3.6", "term.end": str(days[-1])}
     parts = [{"note_no": "JJ-1", "principal": "5000.00", "interest": f"{15 * (MONTHS - i)}.00"}
              for i in range(MONTHS)]
-    return Loan(n, [
+    return ExampleLoan(n, [
         record("C", "contract", begin, {**terms, "term.start": str(begin), "day_base": "360",
                                         "penalty_rate": "5.4", "compound_rule": "计收",
                                         "rest_days": "不顺延", "repayment_method": "等额本金"}),
@@ -55,20 +55,20 @@ def long_loan(n: int) -> Loan:
 
 def make_long_case(desk: Any, n: int, ending: list[dict[str, Any]]) -> str:
     loan = long_loan(n)
-    push(desk.chain.api_port, [loan])
+    push_example_loans(desk.chain.api_port, [loan])
     wait_until(lambda: "reference" in desk.ask("yu", "draft", loan.no)[1]["drafts"][0], 1)
     reference = next(suit["reference"] for suit in desk.ask("yu", "list")[1]["suits"]
                      if suit["contract_no"] == loan.no)
     desk.ask("feng", "approve", reference, "--confirm")
     desk.ask("yu", "file", reference)
-    desk.wait_state(reference, "filed")
+    desk.wait_for_filing_state(reference, "filed")
     with desk.court.lock:
-        desk.court.issue(reference, "受理案件通知书.pdf", b"%PDF-1.4\n")
+        desk.court.accept_with_document(reference, "受理案件通知书.pdf", b"%PDF-1.4\n")
         status = desk.court.statuses[reference]
         told = {"at": status["docket"][-1]["at"], "by": "clerk"}
         steps = (TRIAL * ENTRIES)[:ENTRIES - len(status["docket"]) - len(ending)] + ending
         status["docket"] += [{**told, **step} for step in steps]
-    desk.wait(reference, lambda filing: len(filing["status"]["docket"]) == ENTRIES)
+    desk.wait_for_filing(reference, lambda filing: len(filing["status"]["docket"]) == ENTRIES)
     return str(reference)
 
 
@@ -101,11 +101,11 @@ def main() -> None:
     suits = int(sys.argv[1]) if len(sys.argv) > 1 else SUITS
     head(f"ms, a case's page: {suits} suits", "")
     with Consortium() as chain:
-        desk = Branch(chain)
+        desk = BankWithWebUi(chain)
         make_originals(desk)
         cases = {"before its hearing": make_long_case(desk, 1, []),
                  "in enforcement": make_long_case(desk, 2, JUDGMENT)}
-        desk.sign_in()
+        desk.sign_in_staff()
         entered = desk.pages["yu"].ask("POST", f"suits/{cases['in enforcement']}/judged",
                                        {"act": "in_full"})
         assert entered[0] == 200, entered

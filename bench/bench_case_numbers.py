@@ -19,13 +19,13 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-from support.bank.audit_log import add_account
-from support.bank.bank_pages import Pages
-from support.bank.case_commands import PASSWORDS, Desk
+from support.bank.audit_log import add_staff_account
+from support.bank.bank_pages import BankPageClient
+from support.bank.case_commands import PASSWORDS, CaseCommands
 from support.bank.filing_bank import COURTS
 from support.consortium import ROOT, Consortium, free_ports
 from support.court.court_commands import configure_case_system
-from support.court.courts import PASSWORD, Courts, filings
+from support.court.court_services import PASSWORD, CourtServices, filing_statuses
 from support.page_client import PageClient
 from support.waiting import until
 
@@ -36,7 +36,7 @@ DRAFTED_TOGETHER = 10  # as web/src/bank/suits/drafting.ts
 PATIENCE_S = 1800
 
 
-class ManyLoans(Desk):  # type: ignore[misc]
+class ManyLoans(CaseCommands):  # type: ignore[misc]
     branch = "云汀分行"
 
     def write_loans(self, folder: Path, now: int) -> None:
@@ -72,17 +72,18 @@ def post(client: PageClient, path: str, body: dict[str, Any]) -> Any:
     return answer
 
 
-def sign_in_clerks(courts: Courts, port: int) -> dict[str, PageClient]:
+def sign_in_clerks(courts: CourtServices, port: int) -> dict[str, PageClient]:
     clerks = {}
     for code in (court["code"] for court in COURTS):
         name = f"clerk-{code[1:]}"
-        add_account(courts.place / "platform.yaml", name, name, "clerk", code, PASSWORD, ("court",))
+        add_staff_account(courts.place / "platform.yaml", name, name, "clerk", code, PASSWORD,
+                          ("court",))
         clerks[code] = PageClient(port, "court")
         clerks[code].start_session(user=name, password=PASSWORD)
     return clerks
 
 
-def draft(officer: Pages, loans: list[str]) -> list[str]:
+def draft(officer: BankPageClient, loans: list[str]) -> list[str]:
     drafts = [row for at in range(0, len(loans), DRAFTED_TOGETHER) for row in
               post(officer, "drafts", {"loans": loans[at:at + DRAFTED_TOGETHER]})["drafts"]]
     if others := [row for row in drafts if row["outcome"] != "drafted"]:
@@ -110,7 +111,7 @@ def wait_for_files(chain: Consortium) -> int:
 
 def measure(*, has_files: bool) -> dict[str, Any]:
     with Consortium() as chain:
-        courts, desk, port = Courts(chain, loans=0), ManyLoans(chain), free_ports(1)
+        courts, desk, port = CourtServices(chain, loans=0), ManyLoans(chain), free_ports(1)
         configure_case_system(chain, court_step_s=0)
         with open(courts.place / "platform.yaml", "a", encoding="utf-8") as config:
             config.write(f"pages_port: {port}\n")
@@ -119,7 +120,8 @@ def measure(*, has_files: bool) -> dict[str, Any]:
         desk.set_up()
         clerks, watch = sign_in_clerks(courts, port), Stopwatch(chain)
         desk.ask("yu", "list")  # Afterwards every loan is screened.
-        officer, reviewer = (Pages(courts.pages_port, n, PASSWORDS[n]) for n in ("yu", "feng"))
+        officer, reviewer = (BankPageClient(courts.pages_port, n, PASSWORDS[n])
+                             for n in ("yu", "feng"))
         loans = until(lambda: officer.ask("GET", "suits")[1]["loans"],
                       lambda listed: len(listed) == SUITS)
         with watch.step("drafted"):
@@ -131,7 +133,7 @@ def measure(*, has_files: bool) -> dict[str, Any]:
             if refused := post(officer, "filings/site", {"references": references})["refused"]:
                 sys.exit(f"a suit was not filed: {refused[0]}")
             wait_for_filings(chain, "length(receipt) > 0")
-        received = filings(desk)
+        received = filing_statuses(desk)
         with watch.step("accepted, until the last number"):
             for reference, status in received.items():
                 post(clerks[status["court"]], f"filings/ccb.sd/{reference}/acts", {"act": "accept"})
@@ -139,7 +141,7 @@ def measure(*, has_files: bool) -> dict[str, Any]:
         numbered = time.monotonic()
         files = wait_for_files(chain) if has_files else 0
         files_s = time.monotonic() - numbered
-        if len({status["case_number"] for status in filings(desk).values()}) != SUITS:
+        if len({status["case_number"] for status in filing_statuses(desk).values()}) != SUITS:
             sys.exit("not every suit has a case number of its own")
     return {"steps": watch.steps, "used": watch.used, "files": files, "files_s": files_s}
 

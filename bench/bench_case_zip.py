@@ -13,10 +13,10 @@ import time
 import zipfile
 from pathlib import Path
 
-from support.court.court_client import PDF, Platform, item, suit
-from support.court.court_commands import status
-from support.court.court_restore import Pages
-from support.court.party_case import Case
+from support.court.court_client import PDF, CourtPlatform, build_filing, evidence_item
+from support.court.court_commands import filing_status
+from support.court.court_restore import CourtPageClient
+from support.court.registered_suit import RegisteredSuit
 from support.waiting import until
 
 from table import head, row
@@ -38,21 +38,21 @@ def peak_kib(process: Path) -> int:
     return int((process / "status").read_text().split("VmHWM:")[1].split()[0])
 
 
-def register_suits(case: Case, count: int) -> list[str]:
+def register_suits(case: RegisteredSuit, count: int) -> list[str]:
     """All suits name the same files, which the platform decrypts anew for each."""
     files = [PDF + os.urandom(FILE_MIB * MIB - len(PDF)) for _ in range(FILES_OF_SUIT)]
     for content in files:
         case.filer.put(content)
-    evidence = [item(number, content) for number, content in enumerate(files, 1)]
+    evidence = [evidence_item(number, content) for number, content in enumerate(files, 1)]
     references = [f"Z{n}" for n in range(count)]
     for reference in references:
-        case.filer.post(suit(reference, batch="sandbox:accept", evidence=evidence))
+        case.filer.post(build_filing(reference, batch="sandbox:accept", evidence=evidence))
     for reference in references:
-        until(lambda reference=reference: status(case.filer, reference).get("case_number"))
+        until(lambda reference=reference: filing_status(case.filer, reference).get("case_number"))
     return references
 
 
-def save(clerk: Pages, download: str, path: Path) -> None:
+def save(clerk: CourtPageClient, download: str, path: Path) -> None:
     connection = http.client.HTTPConnection("127.0.0.1", clerk.port, timeout=600)
     connection.request("GET", f"/api/downloads/{download}", headers=clerk.headers)
     with path.open("wb") as file:
@@ -72,10 +72,10 @@ def main() -> None:
     suits = max(1, (int(sys.argv[1]) if len(sys.argv) > 1 else 2048) // (FILE_MIB * FILES_OF_SUIT))
     size = suits * FILES_OF_SUIT * FILE_MIB
     head("case files downloaded as one ZIP", "zipfile")
-    with Platform() as chain:
-        case = Case(chain)
+    with CourtPlatform() as chain:
+        case = RegisteredSuit(chain)
         cases = [{"organisation": "ccb.sd", "reference": r} for r in register_suits(case, suits)]
-        clerk, path = Pages(case.desk_port, "clerk"), chain.folder / "case.zip"
+        clerk, path = CourtPageClient(case.desk_port, "clerk"), chain.folder / "case.zip"
         code, download = clerk.call("POST", "downloads", {"cases": cases, "scope": "all"})
         if code != 200:
             sys.exit(download)

@@ -7,7 +7,7 @@ import sys
 import time
 
 from support.consortium import Consortium, run
-from support.databases import ServerDatabase
+from support.databases import PostgresDatabase
 from support.recovery.journaled_service import JournaledService
 
 import repayments
@@ -29,10 +29,11 @@ def time_command(*arguments: object) -> float:
 def time_checks(server: Postgres | None) -> dict[str, float]:
     with Consortium() as chain:
         bank = JournaledService(chain, "bank", chain.chain / "bank/config.yaml")
-        key = run("keygen", "--purpose", "backup", "--name", "safe", "--out", bank.key("backup"))
+        key = run("keygen", "--purpose", "backup", "--name", "safe", "--out",
+                  bank.key_path("backup"))
         bank.config.write_text(f"backup_keys:\n  - {key.stdout}{bank.config.read_text()}")
         if server:
-            ServerDatabase(server, "bank", bank.config)
+            PostgresDatabase(server, "bank", bank.config)
             server.sql("ALTER ROLE guzheng REPLICATION")
         chain.start_all()
         chain.submit(repayments.write(chain.folder / "rows", "rows", RECORDS), wait=False)

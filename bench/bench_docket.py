@@ -20,11 +20,11 @@ from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
-from support.bank.case_commands import Desk
+from support.bank.case_commands import CaseCommands
 from support.consortium import PROGRAM, free_ports
-from support.court.court_client import Platform, signed
-from support.loans.claim_examples import Loan, push
-from support.suits.defendant_phones import staff_pages
+from support.court.court_client import CourtPlatform, signed_headers
+from support.loans.claim_examples import ExampleLoan, push_example_loans
+from support.suits.defendant_phone_checks import sign_in_officer
 
 from bench_looks import TODAY, due, life
 from bench_pages import wait_until
@@ -51,28 +51,28 @@ def processor_s(chain: Any, name: str) -> float:
 def push_loans(chain: Any, loans: int, contracts: bool) -> None:
     """Their contracts, or all their other records."""
     for at in range(0, loans, LOT):
-        lot = [Loan(n, life(400 + n % 300, 11)) for n in range(at, min(at + LOT, loans))]
+        lot = [ExampleLoan(n, life(400 + n % 300, 11)) for n in range(at, min(at + LOT, loans))]
         for loan in lot:
             loan.items = [i for i in loan.items if (i["kind"] == "loan.contract") == contracts]
-        push(chain.api_port, lot)
+        push_example_loans(chain.api_port, lot)
 
 
 def hand_in(chain: Any, lines: list[bytes]) -> None:
-    filer = chain.filer()
+    filer = chain.filing_client()
     for at in range(0, len(lines), LOT):
         body = b"".join(lines[at:at + LOT])
-        filer.connection.request("POST", "/v1/filings", body, signed(
+        filer.connection.request("POST", "/v1/filings", body, signed_headers(
             filer.key, "POST", "/v1/filings", body, "application/x-ndjson"))
         results = json.load(filer.connection.getresponse())["results"]
         if refused := [r for r in results if r["result"] != "received"]:
             sys.exit(f"a suit was not taken: {refused[0]}")
 
 
-def is_filed(desk: Desk, reference: str) -> bool:
+def is_filed(desk: CaseCommands, reference: str) -> bool:
     return bool(desk.ask("yu", "file", reference)[0] == 0)
 
 
-def add_suits(chain: Any, desk: Desk, suits: int) -> list[Suit]:
+def add_suits(chain: Any, desk: CaseCommands, suits: int) -> list[Suit]:
     references = [d["reference"] for d in desk.ask("yu", "draft", "--all")[1]["drafts"]]
     for reference in references:
         desk.ask("feng", "approve", reference, "--confirm")
@@ -138,8 +138,8 @@ def main() -> None:
     entries, each = [*map(int, sys.argv[1:]), *SIZES[len(sys.argv) - 1:]]
     head(f"docket: {entries} entries, {each} a suit", "")
     call_port = free_ports(3)
-    with Platform(call_back=f"http://127.0.0.1:{call_port}/court-calls") as chain:
-        desk, bank = Desk(chain), SimpleNamespace(pages_port=call_port + 1)
+    with CourtPlatform(call_back=f"http://127.0.0.1:{call_port}/court-calls") as chain:
+        desk, bank = CaseCommands(chain), SimpleNamespace(pages_port=call_port + 1)
         configure(chain, call_port + 2)
         with open(desk.config, "a", encoding="utf-8") as config:
             config.write(f"court_url: http://127.0.0.1:{chain.court_port}\ncourt_key: http.pem\n"
@@ -154,7 +154,7 @@ def main() -> None:
         suits = add_suits(chain, desk, entries // each)
         take_over(chain, [("N010", receipt, {"number": f"（2026）鲁9902民初{n}号", "fee": "50.00"})
                           for n, (_, receipt, _) in enumerate(suits, 1)])
-        staff = staff_pages(desk, bank)
+        staff = sign_in_officer(desk, bank)
         wait_until(partial(is_list_current, staff), 2)
         before = {name: processor_s(chain, name) for name in ("court", "bank")}
         times = take_over(chain, morning(suits, each))

@@ -18,8 +18,8 @@ from statistics import median
 from typing import Any
 
 from support.consortium import Consortium
-from support.court.heard_cases import HeardCases
-from support.court.sealed_drafts import drafts_in, paragraphs_of
+from support.court.judgment_pdfs import docx_paragraphs, unzip_drafts
+from support.court.undefended_cases import UndefendedCases
 
 from table import head, row
 
@@ -55,7 +55,7 @@ def measure_peer(drafts: list[bytes], folder: Path) -> float:
     pages = [folder / f"{number}.html" for number in range(len(drafts))]
     for page, draft in zip(pages, drafts, strict=True):
         page.write_text("<meta charset=utf-8>" + "".join(
-            f"<p>{html.escape(text)}" for text in paragraphs_of(draft)), "utf-8")
+            f"<p>{html.escape(text)}" for text in docx_paragraphs(draft)), "utf-8")
 
     def convert(files: list[Path]) -> None:
         subprocess.run(["soffice", f"-env:UserInstallation=file://{folder}/profile", "--headless",
@@ -71,11 +71,11 @@ def measure_peer(drafts: list[bytes], folder: Path) -> float:
 def main() -> None:
     head("draft judgments, ms", "LibreOffice")
     with Consortium() as chain:
-        court = HeardCases(chain, CASES)
+        court = UndefendedCases(chain, CASES)
         clear_obstacles(court)
         download = partial(court.judge.ask, "judgments/drafts", {"cases": court.heard})
         turns = [timed(download) for _ in range(TURNS)]
-        drafts = drafts_in(turns[0][1])
+        drafts = unzip_drafts(turns[0][1])
         if len(drafts) != CASES:
             sys.exit(f"the ZIP has {len(drafts)} drafts")
         with ThreadPoolExecutor() as pool:

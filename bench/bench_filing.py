@@ -12,7 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
-from support.court.court_client import PDF, SLOTS, Platform, document, sm3, suit
+from support.court.court_client import PDF, SLOTS, CourtPlatform, build_filing, filing_document, sm3
 
 from table import head, row
 
@@ -33,8 +33,8 @@ def file_suit(filer: Any, number: int, original: bytes, certificate: bytes) -> N
         filer.put(content)
     item = {"number": 1, "name": "借款合同", "source": "信贷系统", "proves": "借款关系",
             "sm3": sm3(original), "certificate": sm3(certificate)}
-    answer = filer.post(suit(f"B{number}", evidence=[item], documents=[
-        document(slot, content) for slot, content in papers.items()]))[0]
+    answer = filer.post(build_filing(f"B{number}", evidence=[item], documents=[
+        filing_document(slot, content) for slot, content in papers.items()]))[0]
     if answer["result"] != "received" or answer["status"]["evidence"][0]["result"] != "matches":
         sys.exit(f"suit {number} was not taken: {answer}")
 
@@ -42,13 +42,13 @@ def file_suit(filer: Any, number: int, original: bytes, certificate: bytes) -> N
 def main() -> None:
     tempfile.tempdir = sys.argv[1] if len(sys.argv) > 1 else None
     head("filing", "")
-    with Platform() as chain:
+    with CourtPlatform() as chain:
         chain.start_all()
-        chain.open_court()
+        chain.start_platform()
         folder, _ = chain.batch(loans=SUITS)
         chain.submit(folder)
         items = evidence(chain.certificates())[:SUITS]
-        filers = [chain.filer() for _ in range(CALLERS)]
+        filers = [chain.filing_client() for _ in range(CALLERS)]
 
         def file_share(which: int) -> None:
             for number in range(which, len(items), CALLERS):

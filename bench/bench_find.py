@@ -12,7 +12,7 @@ from contextlib import closing
 from typing import Any
 
 from support.consortium import Consortium
-from support.loans.claim_examples import NAME, EmptyBranch, Loan, push
+from support.loans.claim_examples import NAME, BankWithoutLoans, ExampleLoan, push_example_loans
 
 from bench_looks import life, used, wait_until
 from table import head, row
@@ -44,7 +44,7 @@ def indexed(chain: Consortium) -> int:
         return int(db.execute("SELECT count(*) FROM loan_label").fetchone()[0])
 
 
-def ask_ms(desk: EmptyBranch, method: str, path: str, body: Any = None) -> tuple[float, Any]:
+def ask_ms(desk: BankWithoutLoans, method: str, path: str, body: Any = None) -> tuple[float, Any]:
     """Of the bank's processor, for one call."""
     before = used(desk.chain)[0]
     answers = [desk.pages["yu"].ask(method, path, body)[1] for _ in range(TIMES)]
@@ -54,9 +54,9 @@ def ask_ms(desk: EmptyBranch, method: str, path: str, body: Any = None) -> tuple
 def main() -> None:
     head("finding a loan", "")
     with Consortium() as chain:
-        desk = EmptyBranch(chain)
-        loans = [Loan(n, life(190, 6)) for n in range(LOANS)]
-        push(chain.api_port, loans)
+        desk = BankWithoutLoans(chain)
+        loans = [ExampleLoan(n, life(190, 6)) for n in range(LOANS)]
+        push_example_loans(chain.api_port, loans)
         time.sleep(1)
         wait_until(chain, 0)
         start_with(chain, UPGRADED)
@@ -65,7 +65,7 @@ def main() -> None:
             time.sleep(0.1)
         row("loans into the index, a second of processor", LOANS / (used(chain)[0] - before))
         start_with(chain, FILLED)
-        desk.sign_in()
+        desk.sign_in_staff()
         for what, text in ("an identity number", loans[7].who), ("a name that all have", NAME):
             ms, answer = ask_ms(desk, "POST", "loans/find", {"text": text})
             row(f"ms for {what}: {len(answer['loans'])} found", ms, 0, "at most 300")

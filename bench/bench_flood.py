@@ -17,12 +17,12 @@ from itertools import count
 from pathlib import Path
 from typing import Any
 
-from support.bank.branch import Branch
+from support.bank.suit_corrections import BankWithWebUi
 from support.consortium import Consortium, free_ports
 from support.http_api.unfinished_requests import MIB, begin_upload
-from support.suits.defendant_phones import Phone
+from support.suits.defendant_phone_checks import DefendantPhone
 from support.waiting import is_listening, until
-from support.year.simulation import add_lines
+from support.year.simulation import append_lines
 
 from add_borrowers import parties
 from bench_pages import Browser
@@ -76,7 +76,7 @@ def browse(desk: Any, seconds: float) -> tuple[list[float], float]:
     browser, end, sign_in_ms = Browser(desk, "yu"), time.monotonic() + seconds, 0.0
     while time.monotonic() < end:
         begun = time.monotonic()
-        desk.sign_in()
+        desk.sign_in_staff()
         sign_in_ms = max(sign_in_ms, (time.monotonic() - begun) * 1000 / len(desk.pages))
         browser.headers = desk.pages["yu"].headers
         for page in PAGES * 5:
@@ -87,12 +87,12 @@ def browse(desk: Any, seconds: float) -> tuple[list[float], float]:
 
 def measure(chain: Any, seconds: float) -> None:
     port = free_ports(1)
-    add_lines(chain.chain / "bank/config.yaml", f"customer_port: {port}",
-              f"customer_url: http://127.0.0.1:{port}")
-    desk = Branch(chain)
+    append_lines(chain.chain / "bank/config.yaml", f"customer_port: {port}",
+                 f"customer_url: http://127.0.0.1:{port}")
+    desk = BankWithWebUi(chain)
     until(lambda: is_listening(port))
     numbers = list(dict.fromkeys(one["证件号码"] for one in parties(chain.folder / "overdue")))
-    phones = [Phone(desk, port, number) for number in numbers[:UPLOADERS]]
+    phones = [DefendantPhone(desk, port, number) for number in numbers[:UPLOADERS]]
     quiet, quiet_sign_in = browse(desk, seconds / 4)
     # This resets the peak of its memory.
     Path(f"/proc/{chain.children['bank'].pid}/clear_refs").write_text("5", "utf-8")

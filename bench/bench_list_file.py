@@ -10,10 +10,10 @@ import time
 import zipfile
 from pathlib import Path
 
-from support.bank.audit_log import add_account
-from support.bank.bank_pages import PASSWORD, Pages
+from support.bank.audit_log import add_staff_account
+from support.bank.bank_pages import PASSWORD, BankPageClient
 from support.consortium import Consortium, free_ports
-from support.http_api.list_export import list_body, save_list
+from support.http_api.list_export import export_list_to_excel, list_export_body
 
 from table import head, row
 
@@ -35,11 +35,11 @@ def processor_ms(process: Path) -> float:
     return (int(user) + int(system)) * 1000 / os.sysconf("SC_CLK_TCK")
 
 
-def measure(officer: Pages, process: Path, count: int) -> None:
-    body = list_body(TYPES, [suit_row(n) for n in range(count)])
+def measure(officer: BankPageClient, process: Path, count: int) -> None:
+    body = list_export_body(TYPES, [suit_row(n) for n in range(count)])
     (process / "clear_refs").write_text("5")  # resets the peak
     before, worked_ms, begin = peak_kib(process), processor_ms(process), time.monotonic()
-    answer = save_list(officer, body)
+    answer = export_list_to_excel(officer, body)
     spent_ms = (time.monotonic() - begin) * 1000
     if answer.status != 200:
         sys.exit(answer.body)
@@ -59,8 +59,8 @@ def main() -> None:
         with open(config, "a", encoding="utf-8") as file:
             file.write(f"pages_port: {port}\n")
         chain.start_all()
-        add_account(config, "yu", "于雅静", "officer", "青棠支行", PASSWORD)
-        officer = Pages(port)
+        add_staff_account(config, "yu", "于雅静", "officer", "青棠支行", PASSWORD)
+        officer = BankPageClient(port)
         for count in 10_000, 100_000:
             measure(officer, Path(f"/proc/{chain.children['bank'].pid}"), count)
 

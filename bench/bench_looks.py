@@ -18,7 +18,7 @@ from typing import Any
 
 from support.consortium import Consortium
 from support.court.mock_court import CHINA
-from support.loans.claim_examples import EmptyBranch, Loan, push
+from support.loans.claim_examples import BankWithoutLoans, ExampleLoan, push_example_loans
 
 from table import head, row
 
@@ -72,7 +72,7 @@ def wait_until(chain: Consortium, left: int) -> None:
         time.sleep(0.2)
 
 
-def start_anew(desk: EmptyBranch) -> None:
+def start_anew(desk: BankWithoutLoans) -> None:
     """With another setting of each branch, after which no loan is as it was."""
     path = desk.chain.folder / "overdue/suit-facts.json"
     settings = json.loads(path.read_text("utf-8"))
@@ -85,24 +85,24 @@ def start_anew(desk: EmptyBranch) -> None:
         time.sleep(0.02)
 
 
-def slowest_news(desk: EmptyBranch, loans: list[Loan]) -> float:
+def slowest_news(desk: BankWithoutLoans, loans: list[ExampleLoan]) -> float:
     """From a repayment's being sent until the list has the new sum, in seconds."""
-    desk.sign_in()
-    rows = {r["contract_no"]: r for r in desk.page("suits")["loans"]}
+    desk.sign_in_staff()
+    rows = {r["contract_no"]: r for r in desk.get_page("suits")["loans"]}
     slowest = 0.0
     for loan in loans:
         loan.items = []
-        loan.add_recorded(record("N", "repayment", TODAY - timedelta(days=1), {
+        loan.add_vector_record(record("N", "repayment", TODAY - timedelta(days=1), {
             "note_no": "JJ-1", "principal": "0.00", "interest": "50.00", "penalty": "0.00"}))
         begin, before = time.monotonic(), rows[loan.no]
-        push(desk.chain.api_port, [loan])
-        while desk.page(f"loans/{before['id']}")["total"] == before["total"]:
+        push_example_loans(desk.chain.api_port, [loan])
+        while desk.get_page(f"loans/{before['id']}")["total"] == before["total"]:
             time.sleep(0.03)
         slowest = max(slowest, time.monotonic() - begin)
     return slowest
 
 
-def time_list(desk: EmptyBranch, in_default: int) -> float:
+def time_list(desk: BankWithoutLoans, in_default: int) -> float:
     """The seconds of the whole command `case list`, once no loan is due."""
     begin = time.monotonic()
     listed = len(desk.ask("yu", "list")[1]["loans"])
@@ -115,11 +115,12 @@ def main() -> None:
     in_default, in_order = [*map(int, sys.argv[1:]), *SIZES[len(sys.argv) - 1:]]
     head("loans looked at", "")
     with Consortium() as chain:
-        desk = EmptyBranch(chain)
+        desk = BankWithoutLoans(chain)
         late, sound = life(420, 11), life(190, 6)
         for at in range(0, in_default + in_order, 1000):
-            push(chain.api_port, [Loan(n, late if n < in_default else sound)
-                                  for n in range(at, min(at + 1000, in_default + in_order))])
+            push_example_loans(chain.api_port,
+                               [ExampleLoan(n, late if n < in_default else sound)
+                                for n in range(at, min(at + 1000, in_default + in_order))])
         time.sleep(1)
         wait_until(chain, 0)
         row("loans a second by `case list`, as stored",
@@ -128,7 +129,7 @@ def main() -> None:
         begin, (before_s, _) = time.monotonic(), used(chain)
         wait_until(chain, in_order)
         between, (between_s, between_mb) = time.monotonic(), used(chain)
-        news_s = slowest_news(desk, [Loan(n, late) for n in range(5)])
+        news_s = slowest_news(desk, [ExampleLoan(n, late) for n in range(5)])
         wait_until(chain, 0)
         end, (end_s, end_mb) = time.monotonic(), used(chain)
         row(f"{in_default} in default anew, a second", in_default / (between - begin), 0, "100")

@@ -25,11 +25,11 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
-from support.bank.audit_log import add_account, stored_lines
-from support.bank.bank_pages import PASSWORD, Pages
-from support.bank.branch import Branch, Suit
+from support.bank.audit_log import add_staff_account, read_audit_entries
+from support.bank.bank_pages import PASSWORD, BankPageClient
+from support.bank.suit_corrections import BankWithWebUi, DraftedSuit
 from support.consortium import PROGRAM, Consortium, count
-from support.loans.claim_examples import Loan, push
+from support.loans.claim_examples import ExampleLoan, push_example_loans
 
 import repayments
 from bench_looks import due, life
@@ -58,11 +58,11 @@ def make_originals(desk: Any) -> Any:
         desk.ask("feng", "approve", reference, "--confirm")
     for number, reference in enumerate(references[2:]):
         desk.ask("yu", "file", reference)
-        desk.wait_state(reference, "filed")
+        desk.wait_for_filing_state(reference, "filed")
         if number % 2:
-            desk.court.issue(reference, "受理案件通知书.pdf", b"%PDF-1.4\n")
-            desk.wait(reference, lambda filing: filing["status"]["state"] == "accepted")
-    return Suit(desk, references[1])
+            desk.court.accept_with_document(reference, "受理案件通知书.pdf", b"%PDF-1.4\n")
+            desk.wait_for_filing(reference, lambda filing: filing["status"]["state"] == "accepted")
+    return DraftedSuit(desk, references[1])
 
 
 def push_contracts(chain: Any, n: int, paper: bytes) -> None:
@@ -95,8 +95,8 @@ def add_copies(desk: Any, suits: int, days: int = 0) -> None:
     """The court knows nothing of them, so the bank goes on without it."""
     build = Path(PROGRAM).parent
     subprocess.run(["ninja", "-C", build, "bench/copy_suits"], check=True, capture_output=True)
-    desk.sign_in()  # the connections have been idle for long
-    push_contracts(desk.chain, suits - len(desk.page("suits")["suits"]),
+    desk.sign_in_staff()  # the connections have been idle for long
+    push_contracts(desk.chain, suits - len(desk.get_page("suits")["suits"]),
                    b"%%PDF-1.4\n%% %d\n%%%%EOF\n")
     desk.chain.stop("bank")
     desk.court.close()
@@ -104,23 +104,23 @@ def add_copies(desk: Any, suits: int, days: int = 0) -> None:
                                   desk.config.read_text(encoding="utf-8")), encoding="utf-8")
     subprocess.run([build / "bench/copy_suits", desk.config, str(days)], check=True)
     desk.chain.start_all()
-    desk.sign_in()
-    wait_until(lambda: len(desk.page("suits")["suits"]) == suits, 2)
+    desk.sign_in_staff()
+    wait_until(lambda: len(desk.get_page("suits")["suits"]) == suits, 2)
 
 
 def add_plans(desk: Any, plans: int, first: int = 0) -> None:
     """Each is on a new loan in default, numbered from `first`. Call it after add_copies."""
     for at in range(first, first + plans, 500):
         numbers = range(at, min(at + 500, first + plans))
-        push(desk.chain.api_port, [Loan(n, life(400, 11)) for n in numbers])
+        push_example_loans(desk.chain.api_port, [ExampleLoan(n, life(400, 11)) for n in numbers])
     time.sleep(1)
     wait_until(lambda: due(desk.chain) == 0, 2)
     desk.chain.stop("bank")
     subprocess.run([Path(PROGRAM).parent / "bench/copy_suits", desk.config, "plans", str(plans)],
                    check=True)
     desk.chain.start_all()
-    desk.sign_in()
-    wait_until(lambda: plans == sum(bool(item["title"]) for group in desk.page("settlements")[
+    desk.sign_in_staff()
+    wait_until(lambda: plans == sum(bool(item["title"]) for group in desk.get_page("settlements")[
         "groups"] if group["name"] == "履行中" for item in group["items"]), 2)
 
 
@@ -174,7 +174,7 @@ def correct_names(browser: Browser, suit: Any, over: threading.Event) -> list[fl
     browser.news("filings")
     while not lags_ms or not over.wait(1.03):
         name = f"林晓{chr(ord('岚') + len(lags_ms))}"
-        suit.correct(suit.event("loan.party"), "name", name)
+        suit.correct_field(suit.event_number("loan.party"), "name", name)
         begin = time.monotonic()
         wait_until(lambda: name.encode() in browser.news("filings"), 0.05)  # noqa: B023
         lags_ms.append((time.monotonic() - begin) * 1000)
@@ -189,17 +189,17 @@ def report(work: str, waits_ms: list[float], bar: int) -> None:
 
 def sign_in_staff(desk: Any, number: int) -> Browser:
     name, role = f"staff{number}", "reviewer" if number % 5 == 0 else "officer"
-    add_account(desk.config, name, name, role, desk.branch, PASSWORD)
-    desk.pages[name] = Pages(desk.port, name)
+    add_staff_account(desk.config, name, name, role, desk.branch, PASSWORD)
+    desk.pages[name] = BankPageClient(desk.port, name)
     browser = Browser(desk, name)
     browser.headers = browser.headers | {"X-Unattended": "1"}  # as the pages mark their polls
     return browser
 
 
 def hand_out_duties(desk: Any, people: int) -> None:
-    rows = desk.page("today?duties=all&open=all")["duties"]
+    rows = desk.get_page("today?duties=all&open=all")["duties"]
     keys = [duty["key"] for row in rows if not row["is_shared"] for duty in row.get("loans", [])]
-    takers = desk.page(f"today/colleagues?duties=all&key={keys[0]}")["colleagues"]
+    takers = desk.get_page(f"today/colleagues?duties=all&key={keys[0]}")["colleagues"]
     officers = [taker for taker in takers if taker["person"].startswith("staff")]
     for key, taker in zip(keys[:people], officers[::len(officers) // people], strict=False):
         handed = {"duties": "all", "key": key, "to": taker["id"]}
@@ -208,7 +208,7 @@ def hand_out_duties(desk: Any, people: int) -> None:
 
 
 def logged_readers(desk: Any) -> set[str]:
-    lines = stored_lines(desk.config.parent / "bank.sqlite")
+    lines = read_audit_entries(desk.config.parent / "bank.sqlite")
     return {line["by"] for line in lines if line["act"] == "suit.list"}
 
 
@@ -216,7 +216,7 @@ def measure(desk: Any, suit: Any, pages: int, rows: int, tallies: int = 0) -> No
     folder = repayments.write(desk.chain.folder / "month", "month", rows)
     with ThreadPoolExecutor(2) as pool:
         browsers = list(pool.map(lambda number: sign_in_staff(desk, number), range(pages)))
-    desk.sign_in()  # the connections have been idle for long
+    desk.sign_in_staff()  # the connections have been idle for long
     hand_out_duties(desk, max(1, pages // 20))
     person, over = Browser(desk, "yu"), threading.Event()
     with ThreadPoolExecutor(pages + 2) as pool:
@@ -251,7 +251,7 @@ def main() -> None:
     suits, pages, rows, plans, tallies = [*map(int, sys.argv[1:]), *SIZES[len(sys.argv) - 1:]]
     head(f"ms, {suits} suits, {pages} pages, {rows} rows, {plans} plans", "")
     with Consortium() as chain:
-        desk = Branch(chain)
+        desk = BankWithWebUi(chain)
         suit = make_originals(desk)
         add_copies(desk, suits)
         add_plans(desk, plans)

@@ -18,7 +18,7 @@ from functools import partial
 
 from support import schemas
 from support.consortium import Consortium, count, rows, run
-from support.databases import ServerDatabase
+from support.databases import PostgresDatabase
 from support.evidence_client import Api, batch, lines, open_api, repayment
 
 import repayments
@@ -35,7 +35,7 @@ def new_bank(server: Postgres | None) -> Iterator[Consortium]:
     with Consortium() as chain:
         if server:
             server.sql("DROP DATABASE IF EXISTS bank")
-            ServerDatabase(server, "bank", chain.chain / "bank/config.yaml")
+            PostgresDatabase(server, "bank", chain.chain / "bank/config.yaml")
         open_api(chain)
         yield chain
 

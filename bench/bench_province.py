@@ -20,10 +20,11 @@ from typing import Any, ClassVar
 from urllib.parse import parse_qsl, quote, urlsplit
 
 from support import schemas
-from support.court.clean_suits import CleanSuits
-from support.court.court_client import Platform, ndjson, party, signed, suit
-from support.court.court_commands import Desk
-from support.court.court_restore import Pages
+from support.court.acceptable_suits import AcceptableSuits
+from support.court.court_client import (
+    CourtPlatform, build_filing, filing_party, ndjson, signed_headers)
+from support.court.court_commands import CourtCommands
+from support.court.court_restore import CourtPageClient
 from support.waiting import until
 
 from check_digits import credit_code
@@ -85,7 +86,7 @@ def configure(chain: Any, pages_port: int) -> None:
 def send(filer: Any, *lines: Any) -> None:
     """Past the filer's own way of asking, whose check of each answer takes longer than it."""
     body = ndjson(*lines)
-    filer.connection.request("POST", "/v1/filings", body, signed(
+    filer.connection.request("POST", "/v1/filings", body, signed_headers(
         filer.key, "POST", "/v1/filings", body, "application/x-ndjson"))
     results = json.load(filer.connection.getresponse())["results"]
     if refused := [r for r in results if r["result"] != "received"]:
@@ -94,13 +95,13 @@ def send(filer: Any, *lines: Any) -> None:
 
 def hand_in(chain: Any, filer: Any, filings: int) -> None:
     """The clean suits come first, because a batch is drawn from the most urgent."""
-    clean = CleanSuits(chain, filer, BATCH)
-    send(filer, *(clean.suit(f"C{n}") for n in range(BATCH)))
+    clean = AcceptableSuits(chain, filer, BATCH)
+    send(filer, *(clean.build_filing(f"C{n}") for n in range(BATCH)))
     evidence = [{**clean.evidence[0][0], "number": n + 1} for n in range(EVIDENCE)]
     for begin in range(0, filings, BATCH):
-        send(filer, *(suit(f"P{n}", evidence=evidence, participants=[
-            party("plaintiff", "91379999MA00000016"),
-            party("defendant", credit_code(2, "379999", f"{n:08}"), name=f"云汀第{n}商店")])
+        send(filer, *(build_filing(f"P{n}", evidence=evidence, participants=[
+            filing_party("plaintiff", "91379999MA00000016"),
+            filing_party("defendant", credit_code(2, "379999", f"{n:08}"), name=f"云汀第{n}商店")])
             for n in range(begin, min(begin + BATCH, filings))))
 
 
@@ -147,7 +148,7 @@ def work(staff: dict[str, Any], number: int, filings: int, waits: dict[str, list
 
 
 def accept_batch(port: int, waits: dict[str, list[float]]) -> None:
-    clerk = Pages(port, "clerk")
+    clerk = CourtPageClient(port, "clerk")
 
     def ask(name: str, path: str, body: Any) -> Any:
         asked = time.monotonic()
@@ -182,7 +183,7 @@ def show_page_costs(chain: Any, staff: dict[str, Any]) -> None:
 
 
 def measure(chain: Any, port: int, filings: int, clerks: int) -> None:
-    staff = {name: Pages(port, name) for name in ("clerk", *SUPERVISORS)}
+    staff = {name: CourtPageClient(port, name) for name in ("clerk", *SUPERVISORS)}
     waits: dict[str, list[float]] = defaultdict(list)
     with ThreadPoolExecutor(clerks + 1) as pool:
         batch = pool.submit(accept_batch, port, waits)
@@ -200,15 +201,15 @@ def main() -> None:
     clerks = int(sys.argv[2]) if len(sys.argv) > 2 else CLERKS
     waiting = max(filings // 10, clerks * ROUNDS + 1)
     head(f"courts: {filings} filings, {clerks} clerks", "")
-    with Platform() as chain:
+    with CourtPlatform() as chain:
         configure(chain, chain.base_port + 7)
         chain.start_all()
-        filer = chain.open_court()
-        desk = Desk(chain)
+        filer = chain.start_platform()
+        desk = CourtCommands(chain)
         for name, court in SUPERVISORS.items():
-            desk.add(name, court, "supervisor")
+            desk.add_account(name, court, "supervisor")
         hand_in(chain, filer, filings)
-        clerk = Pages(chain.base_port + 7, "clerk")
+        clerk = CourtPageClient(chain.base_port + 7, "clerk")
         row("suits accepted and numbered a second", register(clerk, filings - waiting))
         measure(chain, clerk.port, filings, clerks)
 

@@ -10,7 +10,7 @@ import threading
 import time
 
 from support.court.court_client import sm3
-from support.court.dishonest_bank import BANK, DishonestBank, Matter, example_loan, zipped
+from support.court.dishonest_bank import BANK, DishonestBank, LoanEntryChain, example_loan, make_zip
 
 from table import head, row
 
@@ -19,17 +19,17 @@ ZIP_FILES, PIECE = 4096, 2 ** 20
 
 def page_ms(world: DishonestBank, reference: str) -> float:
     begin = time.monotonic()
-    code, page = world.desk("judge", f"cases/{BANK}/{reference}")
+    code, page = world.call_as_staff("judge", f"cases/{BANK}/{reference}")
     if code != 200:
         sys.exit(page)
     return (time.monotonic() - begin) * 1000
 
 
-def upload(world: DishonestBank, loan: Matter) -> list[str]:
+def upload(world: DishonestBank, loan: LoanEntryChain) -> list[str]:
     """Returns the digests of the ZIPs. The first has the tally."""
     entries, digests = [loan.entries[-1], *loan.entries[:-1]], []
     for first in range(0, len(entries), ZIP_FILES):
-        packed = zipped(world.writer.files(entries[first:first + ZIP_FILES]))
+        packed = make_zip(world.writer.certificate_files(entries[first:first + ZIP_FILES]))
         digests.append(sm3(packed))
         for at in range(0, len(packed), PIECE):
             world.plaintiff.put(packed[at:at + PIECE], len(packed), at, digests[-1])
@@ -47,16 +47,16 @@ def main() -> None:
     count = int(sys.argv[1]) if len(sys.argv) > 1 else 1000
     head("all records of a sued loan, at the court")
     with DishonestBank("10-01") as world:
-        log = world.start_log()
+        log = world.start_evidence_log()
         world.start_court()
         loans = {name: example_loan(log, f"HT-{name}") for name in ("long", "other")}
         for reference, loan in loans.items():
-            world.sue(reference, loan)
+            world.file_suit(reference, loan)
             world.case_number(reference)
         loan = loans["long"]
         while len(loan.entries) < count - 1:
-            loan.repay("1.00", occurred_at="2026-08-10T08:00:00+08:00")
-        loan.tally()
+            loan.add_repayment("1.00", occurred_at="2026-08-10T08:00:00+08:00")
+        loan.add_chain_end_marker()
         log.publish()
         digests, results = upload(world, loan), list[str]()
         page_ms(world, "other")  # signs in

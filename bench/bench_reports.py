@@ -10,7 +10,7 @@ import statistics
 import sys
 from datetime import date, datetime
 
-from support.bank.branch import Branch, Suit
+from support.bank.suit_corrections import BankWithWebUi, DraftedSuit
 from support.consortium import Consortium
 from support.court.mock_court import CHINA
 
@@ -29,25 +29,25 @@ PAGES = {"the report": REPORT, "the suits behind its total": "reports/suits?from
          "the receipts behind its total": "reports/recoveries/events?from=2000-01-01"}
 
 
-def file_originals(desk: Branch) -> None:
+def file_originals(desk: BankWithWebUi) -> None:
     for draft in desk.ask("yu", "draft", "--all")[1]["drafts"]:
         desk.ask("feng", "approve", draft["reference"], "--confirm")
         desk.ask("yu", "file", draft["reference"])
-        desk.wait_state(draft["reference"], "filed")
+        desk.wait_for_filing_state(draft["reference"], "filed")
     advance_suits(desk)
 
 
-def note_numbers(desk: Branch) -> dict[str, str]:
+def note_numbers(desk: BankWithWebUi) -> dict[str, str]:
     """The first loan note of each suit, by its claim. A copy has the claim of its original."""
-    return {suit["total"]: Suit(desk, suit["reference"]).text["notes"][0]["no"]
-            for suit in desk.page("suits")["suits"]}
+    return {suit["total"]: DraftedSuit(desk, suit["reference"]).text["notes"][0]["no"]
+            for suit in desk.get_page("suits")["suits"]}
 
 
-def add_repayments(desk: Branch, notes: dict[str, str]) -> int:
+def add_repayments(desk: BankWithWebUi, notes: dict[str, str]) -> int:
     """Spreads them over the time since each copy was filed, and returns their number."""
     today = datetime.now(CHINA).date()
     lines: list[str] = []
-    for suit in desk.page("reports/suits?from=2000-01-01&rows=all", "feng")["rows"]:
+    for suit in desk.get_page("reports/suits?from=2000-01-01&rows=all", "feng")["rows"]:
         contract, filed = suit["suit"]["contract_no"], date.fromisoformat(suit["filed_on"])
         for n in range(REPAYMENTS if suit["suit"]["reference"].startswith("COPY") else 0):
             fields = {"contract_no": contract, "note_no": notes[suit["figures"]["claimed"]],
@@ -67,17 +67,18 @@ def main() -> None:
     suits = int(sys.argv[1]) if len(sys.argv) > 1 else 20_000
     head(f"ms, reports: {suits} suits", "")
     with Consortium() as chain:
-        desk = Branch(chain)
+        desk = BankWithWebUi(chain)
         file_originals(desk)
         notes = note_numbers(desk)
         add_copies(desk, suits, DAYS)
         wait_until(lambda: due(chain) == 0, 2)
-        desk.sign_in()  # the connections have been idle for long
-        wait_until(lambda: desk.page(REPORT, "feng")["total"]["suits"] == suits, 2)
+        desk.sign_in_staff()  # the connections have been idle for long
+        wait_until(lambda: desk.get_page(REPORT, "feng")["total"]["suits"] == suits, 2)
         receipts = add_repayments(desk, notes)
         wait_until(lambda: due(chain) == 0, 2)
-        desk.sign_in()
-        wait_until(lambda: desk.page(RECOVERIES, "feng")["total"].get("receipts", 0) >= receipts, 2)
+        desk.sign_in_staff()
+        wait_until(lambda: desk.get_page(RECOVERIES,
+                                         "feng")["total"].get("receipts", 0) >= receipts, 2)
         for name, path in PAGES.items():
             browser, before_ms = Browser(desk, "feng"), processor_ms(chain)
             for _ in range(CALLS):

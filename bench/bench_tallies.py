@@ -9,7 +9,7 @@ import time
 from typing import Any
 
 from support.consortium import COURTS, Consortium
-from support.loans.claim_examples import EmptyBranch, Loan, push
+from support.loans.claim_examples import BankWithoutLoans, ExampleLoan, push_example_loans
 
 from bench_looks import clock_ahead, due, life, wait_until
 from table import head, row
@@ -54,9 +54,10 @@ def main() -> None:
     loans = int(sys.argv[1]) if sys.argv[1:] else LOANS
     head(f"seconds, {loans} loans in default", "")
     with Consortium() as chain:
-        desk = EmptyBranch(chain)
+        desk = BankWithoutLoans(chain)
         for at in range(0, loans, 1000):
-            push(chain.api_port, [Loan(n, life(420, 11)) for n in range(at, min(at + 1000, loans))])
+            push_example_loans(chain.api_port, [ExampleLoan(n, life(420, 11))
+                                                for n in range(at, min(at + 1000, loans))])
         time.sleep(1)
         wait_until(chain, 0)
         hold_tallies(desk)

@@ -16,10 +16,10 @@ from datetime import datetime, timedelta
 from pathlib import Path
 from typing import Any
 
-from support.bank.branch import Branch
+from support.bank.suit_corrections import BankWithWebUi
 from support.consortium import Consortium
 from support.court.mock_court import CHINA
-from support.loans.claim_examples import PARTY, Loan, push
+from support.loans.claim_examples import PARTY, ExampleLoan, push_example_loans
 
 from bench_looks import clock_ahead, due, life, used
 from bench_pages import Browser, add_copies, add_plans, make_originals, wait_until
@@ -39,15 +39,15 @@ GUARANTOR = {**PARTY, "role": "保证人", "name": "周建", "id_number": "37999
 def advance_suits(desk: Any) -> None:
     """Each of those at court a step further than the one before."""
     for steps, reference in enumerate(sorted(desk.court.statuses)):
-        desk.court.move(reference, "accepted")
+        desk.court.set_filing_state(reference, "accepted")
         status = desk.court.statuses[reference]
         status["docket"] += [{**status["docket"][-1], **step} for step in COURSE[:steps]]
-        desk.wait(reference, lambda f, v=status["version"]: f["status"]["version"] == v)
+        desk.wait_for_filing(reference, lambda f, v=status["version"]: f["status"]["version"] == v)
 
 
-def loan_in_default(n: int) -> Loan:
+def loan_in_default(n: int) -> ExampleLoan:
     records = life(362 + n % DAYS, 11)
-    loan = Loan(n, records)
+    loan = ExampleLoan(n, records)
     if n % 2:
         loan.add("loan.party", {**GUARANTOR, "occurred_at": records[0]["fields"]["occurred_at"]})
     return loan
@@ -77,7 +77,7 @@ def start_before_midnight(desk: Any) -> float:
     ahead_s = int((midnight - now).total_seconds()) - BEFORE_MIDNIGHT_S
     desk.chain.start("bank", clock_ahead(ahead_s))
     desk.chain.wait_ready()
-    desk.sign_in()
+    desk.sign_in_staff()
     return begin + BEFORE_MIDNIGHT_S + 1
 
 
@@ -86,7 +86,7 @@ def measure(desk: Any) -> None:
     chain.stop("bank")
     chain.start_all()
     row("a start, of processor", processor_ms(chain))
-    desk.sign_in()
+    desk.sign_in_staff()
     report("first call after a start", [call_page(desk)])
     time.sleep(5)
     report(f"at rest, median of {CALLS}", [call_page(desk) for _ in range(CALLS)])
@@ -99,13 +99,14 @@ def measure(desk: Any) -> None:
     report("while the night's looks go on", [call_page(desk) for _ in range(CALLS)])
 
 
-def fill_bank(chain: Consortium, loans: int, suits: int) -> Branch:
-    desk = Branch(chain)
+def fill_bank(chain: Consortium, loans: int, suits: int) -> BankWithWebUi:
+    desk = BankWithWebUi(chain)
     make_originals(desk)
     advance_suits(desk)
     add_copies(desk, suits, DAYS)
     for at in range(0, loans, 500):
-        push(chain.api_port, [loan_in_default(n) for n in range(at, min(at + 500, loans))])
+        push_example_loans(chain.api_port,
+                           [loan_in_default(n) for n in range(at, min(at + 500, loans))])
     time.sleep(1)
     wait_until(lambda: due(chain) == 0, 2)
     return desk

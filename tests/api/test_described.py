@@ -70,7 +70,7 @@ def check_audit_names(check):
 def main():
     check = Checks()
     for door, pattern in DOCUMENTS.items():
-        built = {(r.method, r.path, r.word, r.act.act) for r in ROUTES if r.door == door}
+        built = {(r.method, r.path, r.body_act, r.act.act) for r in ROUTES if r.door == door}
         told = set(described(pattern))
         check(f"{door}: what the program does is described", built <= told, built - told)
         check(f"{door}: what is described the program does", told and told <= built, told - built)

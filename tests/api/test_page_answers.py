@@ -33,8 +33,8 @@ class Bank(BaseHTTPRequestHandler):
 def violation(client: PageClient, path: str, answer: tuple[int, str, Any], **how: bool) -> str:
     Bank.answer = answer
     try:
-        client.exchange("GET", path, **how)
-    except schemas.Violation as error:
+        client.send_request("GET", path, **how)
+    except schemas.SchemaViolation as error:
         return str(error)
     return ""
 
@@ -60,7 +60,7 @@ def check_answers(check: Checks, client: PageClient) -> None:
 
 def count_schemas(api: schemas.Api) -> int:
     """Preparing a schema fails at a broken reference or an unknown keyword."""
-    return len([api.prepare(content["schema"]) for methods in api.document["paths"].values()
+    return len([api.resolve_schema(content["schema"]) for methods in api.document["paths"].values()
                 for method, operation in methods.items() if method != "parameters"
                 for response in operation["responses"].values()
                 for content in response.get("content", {}).values() if "schema" in content])

@@ -15,7 +15,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from pathlib import Path
 
-from support.callers import SignedPort, day, ticket_request
+from support.callers import SignedPort, date_in_days, ticket_request_body
 from support.consortium import PROGRAM, Checks, Consortium, run
 from support.databases import ENGINE
 from support.evidence_client import (
@@ -31,9 +31,9 @@ from support.evidence_client import (
     wait_published,
 )
 from support.http_api.route_table import ROUTES
-from support.named import Named
+from support.named_accounts import NamedAccounts
 from support.page_client import PageClient
-from support.recovery.backups import answer_of, make_key, restore
+from support.recovery.backups import make_backup_key, restore, run_for_json
 from support.waiting import is_listening, until
 
 PUSH, BATCHES, DRY_RUN = "/v1/evidence", "/v1/evidence/batches", "/v1/evidence/check"
@@ -66,27 +66,28 @@ def look_up(api, number, source="core"):
 
 
 def register_core(calls):
-    core = calls.caller("core.bank")
+    core = calls.make_caller("core.bank")
     for what, terms in {"a private key": {"key": core.key_file.read_text()},
                         "no source": {"sources": ""}, "the pages' source": {"sources": "a，page"},
                         "a quota of 0": {"per_second": "0"},
-                        "a past day": {"last": day(-2)}}.items():
-        expect(f"a registration with {what} is refused", calls.register(core.vkey, **terms), 400)
-    expect("a caller is registered", calls.register(core.vkey), 200)
-    expect("but only once", calls.register(core.vkey), 409)
+                        "a past day": {"last": date_in_days(-2)}}.items():
+        expect(f"a registration with {what} is refused", calls.register_caller(core.vkey, **terms),
+               400)
+    expect("a caller is registered", calls.register_caller(core.vkey), 200)
+    expect("but only once", calls.register_caller(core.vkey), 409)
     expect_barred("it cannot call yet", core, "waiting")
-    expect("who asks cannot approve", calls.security.call(
+    expect("who asks cannot approve", calls.security_officer.call(
         "POST", "callers/core.bank/events", {"act": "allow", "revision": 1}), 403)
-    calls.act(core.name, "deny")
+    calls.do_caller_action(core.name, "deny")
     expect_barred("it learns that its request was returned", core, "rejected")
-    calls.act(core.name, "change", per_second="100000")
+    calls.do_caller_action(core.name, "change", per_second="100000")
     expect("nobody approves what he has not seen",
-           calls.try_act(core.name, "allow", revision=1), 409)
-    calls.act(core.name, "allow")
+           calls.try_caller_action(core.name, "allow", revision=1), 409)
+    calls.do_caller_action(core.name, "allow")
     expect_barred("a testing caller stays out of production", core, "not_live")
     expect("an old assessment is refused",
-           calls.try_act(core.name, "go_live", assessed_on=day(-400)), 400)
-    calls.act(core.name, "go_live", assessed_on=day(-1))
+           calls.try_caller_action(core.name, "go_live", assessed_on=date_in_days(-400)), 400)
+    calls.do_caller_action(core.name, "go_live", assessed_on=date_in_days(-1))
     expect("a live caller pushes", core.post(repayment("A"), Idempotency_Key="1"), 201)
     return core
 
@@ -149,7 +150,8 @@ def check_dry_run(api, number):
 
 
 def check_separation(calls, core, other):
-    expect("a source has one owner", calls.register(calls.caller("third.bank").vkey), 409)
+    expect("a source has one owner", calls.register_caller(calls.make_caller("third.bank").vkey),
+           409)
     identity = look_up(core, "A")[2]["id"]
     wait_published(core, identity)
     for tail in "", "/receipt", "/certificate":
@@ -163,10 +165,10 @@ def check_separation(calls, core, other):
     check("in a batch too", [r["status"] for r in results] == [422, 201], results)
     expect("idempotency keys are not shared",
            other.post(repayment("A", source="cards"), Idempotency_Key="1"), 201)
-    calls.act(other.name, "change", tickets="yes")
+    calls.do_caller_action(other.name, "change", tickets="yes")
     expect("a right needs approval",
-           other.post(ticket_request(BORROWER), "/v1/tickets"), 403, "right")
-    calls.act(other.name, "deny")
+           other.post(ticket_request_body(BORROWER), "/v1/tickets"), 403, "right")
+    calls.do_caller_action(other.name, "deny")
 
 
 @contextmanager
@@ -189,8 +191,8 @@ def load(make_sender, threads):
 
 
 def change(calls, caller, **terms):
-    calls.act(caller.name, "change", **terms)
-    calls.act(caller.name, "allow")
+    calls.do_caller_action(caller.name, "change", **terms)
+    calls.do_caller_action(caller.name, "allow")
 
 
 def check_quotas(calls, core, other):
@@ -207,7 +209,7 @@ def check_quotas(calls, core, other):
     change(calls, other, at_once="16", per_second="2")
 
     def make_flooder():
-        caller = calls.caller(other.name)
+        caller = calls.make_caller(other.name)
         return lambda: look_up(caller, "A", "cards")
     with load(make_flooder, 3) as flood:
         until(lambda: any(answer[0] == 429 for answer in flood))
@@ -222,13 +224,14 @@ def check_quotas(calls, core, other):
 
 
 def rotate_key(calls, old):
-    calls.act(old.name, "add_key", key=old.vkey, first=day(-1), last=day(20))
-    calls.act(old.name, "allow")
+    calls.do_caller_action(old.name, "add_key", key=old.vkey, first=date_in_days(-1),
+                           last=date_in_days(20))
+    calls.do_caller_action(old.name, "allow")
     check("a key without a successor raises an alarm", calls.chain.has_alarm("expiring"))
-    new, switch, switched = calls.caller(old.name, key_number=2), threading.Event(), set()
+    new, switch, switched = calls.make_caller(old.name, key_number=2), threading.Event(), set()
 
     def make_pusher():
-        callers = [calls.caller(old.name, key_number=n) for n in (1, 2)]
+        callers = [calls.make_caller(old.name, key_number=n) for n in (1, 2)]
 
         def push():
             if is_new := switch.is_set():
@@ -237,19 +240,19 @@ def rotate_key(calls, old):
         return push
     with load(make_pusher, 3) as statuses:
         until(lambda: statuses)
-        calls.act(old.name, "add_key", key=new.vkey)
+        calls.do_caller_action(old.name, "add_key", key=new.vkey)
         expect_barred("a new key needs approval", new, "key_waiting")
-        calls.act(old.name, "allow")
+        calls.do_caller_action(old.name, "allow")
         expect("the old one stays valid beside it", look_up(old, "A"), 200)
         switch.set()
         until(lambda: len(switched) == 3)
-        calls.act(old.name, "revoke_key", keyid=old.keyid)
+        calls.do_caller_action(old.name, "revoke_key", keyid=old.keyid)
         before = len(statuses)
         until(lambda: len(statuses) > before + 10)
     check("no push fails during a rotation", set(statuses) == {201}, set(statuses))
     check("the alarm ends", calls.chain.has_no_alarm("expiring"))
     expect_barred("the revoked key is refused and learns nothing", old, None)
-    expect("for ever", calls.try_act(old.name, "add_key", key=old.vkey), 409)
+    expect("for ever", calls.try_caller_action(old.name, "add_key", key=old.vkey), 409)
     return new
 
 
@@ -287,7 +290,7 @@ def check_sealed_bodies(calls, other):
     expect("a damaged one is refused", other.post(sealed[:-1], Content_Type=SEALED), 400, "sealed")
     expect("a sealed item is recorded", other.post(sealed, Content_Type=SEALED), 201)
     check("a batch can be sealed", batch(other, sealed, kind=SEALED)[1][0]["result"] == "repeated")
-    request = seal(other, ticket_request(BORROWER).encode())
+    request = seal(other, ticket_request_body(BORROWER).encode())
     expect("and a ticket request", other.post(request, "/v1/tickets", Content_Type=SEALED), 200)
 
 
@@ -299,18 +302,18 @@ def check_tickets(calls, app):
     party = {"contract_no": "HT-1", "role": "小微企业主", "name": "测试", "id_type": "居民身份证",
              "id_number": BORROWER, "credit_code": FIRM, "occurred_at": "2026-03-05T09:30:00+08:00"}
     expect("a borrower is recorded", app.post(repayment("P", kind="loan.party", fields=party)), 201)
-    until(lambda: enter(calls, ticket=app.ticket(BORROWER))[0] == 200)
-    phone, ticket = PageClient(calls.pages_port, "phone"), app.ticket(BORROWER)
+    until(lambda: enter(calls, ticket=app.get_sign_in_ticket(BORROWER))[0] == 200)
+    phone, ticket = PageClient(calls.pages_port, "phone"), app.get_sign_in_ticket(BORROWER)
     phone.start_session(ticket=ticket)
     check("a ticket shows him his loan", len(phone.call("GET", "home")[1]["loans"]) == 1)
     expect("it works once", enter(calls, ticket=ticket), 403)
     expect("his account has no password", enter(calls, id_number=BORROWER, password=""), 403)
-    expect("a stranger gets no session", enter(calls, ticket=app.ticket(STRANGER)), 403)
+    expect("a stranger gets no session", enter(calls, ticket=app.get_sign_in_ticket(STRANGER)), 403)
     expect("a stale check gets no ticket",
-           app.post(ticket_request(BORROWER, 302), "/v1/tickets"), 400)
+           app.post(ticket_request_body(BORROWER, 302), "/v1/tickets"), 400)
     expect("nor does the unsigned port give one",
-           Api(calls.chain).post(ticket_request(BORROWER), "/v1/tickets"), 403, "right")
-    names = [app.post(ticket_request(number), "/v1/tickets")[2]["customer"]
+           Api(calls.chain).post(ticket_request_body(BORROWER), "/v1/tickets"), 403, "right")
+    names = [app.post(ticket_request_body(number), "/v1/tickets")[2]["customer"]
              for number in (BORROWER, BORROWER, STRANGER)]
     check("the answer names each customer by his own lasting code",
           phone.call("GET", "session")[1]["user"] == names[0] == names[1] != names[2], names)
@@ -329,8 +332,8 @@ def check_firms(calls, app, owner, personal_loan):
     app.post(loan)
     firm = owner | {"contract_no": "HT-F", "role": "小微企业"}
     wait_published(app, app.post(repayment("F", "HT-F", kind="loan.party", fields=firm))[2]["id"])
-    until(lambda: enter(calls, ticket=app.ticket(STRANGER, FIRM))[0] == 200)
-    agent = visit(calls, app.ticket(STRANGER, "OTHER", FIRM))
+    until(lambda: enter(calls, ticket=app.get_sign_in_ticket(STRANGER, FIRM))[0] == 200)
+    agent = visit(calls, app.get_sign_in_ticket(STRANGER, "OTHER", FIRM))
     [shown] = until(lambda: agent.call("GET", "home")[1]["loans"])
     path = f"loans/{shown['id']}"
     expect("who acts for a firm sees its loan", agent.call("GET", path), 200)
@@ -340,7 +343,7 @@ def check_firms(calls, app, owner, personal_loan):
     for closed in f"{path}/kept", f"{path}/data", f"settlements/{shown['id']}":
         expect(f"nor {closed}", agent.call("GET", closed), 404)
     expect("a ticket without the firm ends that",
-           visit(calls, app.ticket(STRANGER)).call("GET", path), 404)
+           visit(calls, app.get_sign_in_ticket(STRANGER)).call("GET", path), 404)
 
 
 def check_fresh_identity(calls, app):
@@ -349,16 +352,16 @@ def check_fresh_identity(calls, app):
         answer = phone.call("POST", f"settlements/{loan}/events", {"act": act, "number": 0})
         return answer[0] == 403 and "本人" in answer[1]["detail"]
 
-    phone = visit(calls, app.post(ticket_request(BORROWER, 200), "/v1/tickets")[2]["ticket"])
+    phone = visit(calls, app.post(ticket_request_body(BORROWER, 200), "/v1/tickets")[2]["ticket"])
     calls.chain.databases["bank"].sql("UPDATE customer_visit SET checked_s = checked_s - 101")
     asked = [act for act in ("agree", "propose", "refuse", "preview") if is_asked_again(phone, act)]
     check("what binds a customer needs a fresh check", asked == ["agree", "propose"], asked)
     check("which a new ticket brings",
-          not is_asked_again(visit(calls, app.ticket(BORROWER)), "agree"))
+          not is_asked_again(visit(calls, app.get_sign_in_ticket(BORROWER)), "agree"))
 
 
 def check_backup(chain):
-    made = answer_of("backup", "--socket", chain.socket, "--to", chain.folder / "shelf")
+    made = run_for_json("backup", "--socket", chain.socket, "--to", chain.folder / "shelf")
     done = restore(chain, made["file"], chain.folder / "restored")
     config = chain.folder / "restored/config.yaml"
     key = config.parent / re.findall(r"calls_seal_key: ['\"]?([^'\"\s]+)", config.read_text())[0]
@@ -381,12 +384,12 @@ def follow_the_guide(calls, core):
                               capture_output=True, timeout=240, check=False,
                               env={"PATH": f"{Path(PROGRAM).parent}:{os.environ['PATH']}"})
     bash(keygen)
-    calls.act(core.name, "add_key", key=(folder / "core.vkey").read_text())
-    calls.act(core.name, "allow")
-    with calls.gateway() as gateway:
+    calls.do_caller_action(core.name, "add_key", key=(folder / "core.vkey").read_text())
+    calls.do_caller_action(core.name, "allow")
+    with calls.run_gateway() as gateway:
         shutil.copy(gateway.ca, folder / "ca.crt")
         for name, status, word in ("cards.bank", 22, '"denied"'), (core.name, 0, '"acceptable"'):
-            for file in gateway.certificate(name):
+            for file in gateway.issue_certificate(name):
                 shutil.copy(file, folder / f"core{file.suffix}")
             done = bash(*steps)
             check(f"with the certificate of {name}, the guide ends with {status}",
@@ -396,19 +399,19 @@ def follow_the_guide(calls, core):
 
 
 def check_stop_and_restart(calls, core, other):
-    calls.act(core.name, "stop")
+    calls.do_caller_action(core.name, "stop")
     expect_barred("a stop holds at once", core, "stopped")
-    calls.act(core.name, "go_live")
-    calls.act(other.name, "end")
-    testing = calls.caller("third.bank")
-    calls.register(testing.vkey, sources="cards")
-    calls.act(testing.name, "allow")
+    calls.do_caller_action(core.name, "go_live")
+    calls.do_caller_action(other.name, "end")
+    testing = calls.make_caller("third.bank")
+    calls.register_caller(testing.vkey, sources="cards")
+    calls.do_caller_action(testing.name, "allow")
     path = "/v1/strays?source=core"
-    headers, ticket = core.sign("GET", path), core.ticket(BORROWER)
+    headers, ticket = core.sign("GET", path), core.get_sign_in_ticket(BORROWER)
     expect("another person resumes it", core.send("GET", path, None, headers), 200)
     check("the bank has no complaints",
           all("expiring" in c for c in calls.chain.complaints("bank")))
-    phone = visit(calls, core.ticket(BORROWER))
+    phone = visit(calls, core.get_sign_in_ticket(BORROWER))
     calls.chain.kill("bank")
     calls.configure("sandbox: true")
     calls.chain.start("bank", {"LD_PRELOAD": "/usr/$LIB/faketime/libfaketimeMT.so.1",
@@ -424,18 +427,18 @@ def check_stop_and_restart(calls, core, other):
 
 def check_named_bank(calls, core):
     calls.chain.stop("bank")
-    house = Named(calls.config, database=calls.chain.databases["bank"])
+    house = NamedAccounts(calls.config, database=calls.chain.databases["bank"])
     calls.chain.start("bank")
-    house.open(calls.pages_port)
+    house.sign_in_administrators(calls.pages_port)
     local = Api(calls.chain)
     expect("under named accounts, local scripts go on", look_up(local, "A"), 200)
     expect("but a gateway is refused", local.post(repayment("N"), Via="1.1 x"), 403, "gateway")
-    expect("a ticket needs no code", enter(calls, ticket=core.ticket(BORROWER)), 200)
+    expect("a ticket needs no code", enter(calls, ticket=core.get_sign_in_ticket(BORROWER)), 200)
     check_fresh_identity(calls, core)
     expect("a script that signs needs no person", core.post(repayment("SCRIPT")), 201)
     stop = ("POST", "callers/core.bank/events", {"act": "stop", "reason": "测试"})
     expect("a stop does", house.sec.call(*stop), 403, "code")
-    expect("and passes with one", house.sec.confirmed(*stop), 200)
+    expect("and passes with one", house.sec.call_with_one_time_code(*stop), 200)
     logged = house.aud.call("POST", "log", {"account": core.name, "action": "ticket.issue"})[1]
     check("the audit log names the caller", logged["lines"], logged)
 
@@ -445,7 +448,7 @@ def main():
         calls = SignedPort(chain, behind_gateway=True)
         run("keygen", "--purpose", "seal", "--name", "ccb.sd", "--out", chain.folder / "seal.pem")
         calls.configure(f"calls_seal_key: {chain.folder}/seal.pem",
-                        f"backup_keys: [{make_key(chain, 'safe')}]")
+                        f"backup_keys: [{make_backup_key(chain, 'safe')}]")
         local = open_api(chain)
         core = register_core(calls)
         other = calls.admit("cards.bank", sources="cards、loans", tickets="no")

@@ -5,9 +5,9 @@ from collections.abc import Callable
 from typing import Any
 from urllib.parse import quote
 
-from support.court.court_client import COURT, PDF, Filer, party, sm3, suit
-from support.court.court_commands import Desk
-from support.court.court_restore import Pages
+from support.court.court_client import COURT, PDF, FilingClient, build_filing, filing_party, sm3
+from support.court.court_commands import CourtCommands
+from support.court.court_restore import CourtPageClient
 from support.waiting import until
 
 Check = Callable[..., None]
@@ -16,19 +16,21 @@ ADDRESS = "/participants/1/address"
 
 
 def against(reference: str, number: str, subject: str) -> dict[str, Any]:
-    defendant = {**party("defendant", number), "name": "云汀恒润五金店"}
-    return dict(suit(reference, subject=[subject],
-                     participants=[party("plaintiff", "91379999MA00000016"), defendant]))
+    defendant = {**filing_party("defendant", number), "name": "云汀恒润五金店"}
+    return dict(build_filing(reference, subject=[subject],
+                             participants=[filing_party("plaintiff", "91379999MA00000016"),
+                                           defendant]))
 
 
-def register(desk: Desk, filer: Filer, line: dict[str, Any]) -> dict[str, Any]:
+def register(desk: CourtCommands, filer: FilingClient, line: dict[str, Any]) -> dict[str, Any]:
     filer.post(line)
     desk.act("clerk", "accept", line["reference"])
     path = f"/v1/filings/{line['reference']}"
     return dict(until(lambda: (s := filer.get(path)[2]).get("case_number") and s))
 
 
-def refusals(check: Check, desk: Desk, filer: Filer, before: dict[str, Any]) -> None:
+def refusals(check: Check, desk: CourtCommands, filer: FilingClient,
+             before: dict[str, Any]) -> None:
     change = ("--set", f"{ADDRESS}=云汀市槐荫巷17号")
     tries = {"a judge": ("judge", *change, "--text", "录错"),
              "another court": ("other", *change, "--text", "录错"),
@@ -46,7 +48,8 @@ def refusals(check: Check, desk: Desk, filer: Filer, before: dict[str, Any]) -> 
           not taken and filer.get("/v1/filings/W1")[2] == before, taken)
 
 
-def correct_values(check: Check, desk: Desk, filer: Filer, clerk: Pages) -> None:
+def correct_values(check: Check, desk: CourtCommands, filer: FilingClient,
+                   clerk: CourtPageClient) -> None:
     line = against("W1", WRONG, "JJ-W")
     before = register(desk, filer, line)
     refusals(check, desk, filer, before)
@@ -69,7 +72,7 @@ def correct_values(check: Check, desk: Desk, filer: Filer, clerk: Pages) -> None
     check("also against a second suit", again["errors"][0]["code"] == "duplicate_suit", again)
 
 
-def search_follows(check: Check, desk: Desk, clerk: Pages) -> None:
+def search_follows(check: Check, desk: CourtCommands, clerk: CourtPageClient) -> None:
     """Lists keep what they have made of a suit, here of W1 before its next correction."""
     def found(text: str) -> list[tuple[str, list[str]]]:
         answer = clerk.ask("GET", f"inbox?q={quote(text)}")[1]
@@ -89,7 +92,8 @@ def search_follows(check: Check, desk: Desk, clerk: Pages) -> None:
           stored and not [s for s in stored if "五金店".encode() in s])
 
 
-def ask_judge(check: Check, desk: Desk, filer: Filer, judge: Pages) -> None:
+def ask_judge(check: Check, desk: CourtCommands, filer: FilingClient,
+              judge: CourtPageClient) -> None:
     ruling = desk.chain.folder / "dismissal.pdf"
     ruling.write_bytes(PDF + b"% dismissed\n")
 
@@ -119,13 +123,14 @@ def ask_judge(check: Check, desk: Desk, filer: Filer, judge: Pages) -> None:
 MOVED = against("V1", OTHER, "JJ-V")
 
 
-def lose_corrections(desk: Desk, filer: Filer) -> None:
+def lose_corrections(desk: CourtCommands, filer: FilingClient) -> None:
     register(desk, filer, MOVED)
     desk.act("clerk", "correct", "V1", "--set", f"{ADDRESS}=云汀市槐荫巷17号", "--text", "门牌录错")
     desk.act("clerk", "correct", "V1", "--to", "鲁9903", "--text", "约定由别处管辖")
 
 
-def enter_again(check: Check, desk: Desk, filer: Filer, clerk: Pages) -> None:
+def enter_again(check: Check, desk: CourtCommands, filer: FilingClient,
+                clerk: CourtPageClient) -> None:
     """After the filer has handed back its status."""
     filer.post(MOVED)
     until(lambda: filer.get("/v1/filings/V1")[2].get("case_number"))

@@ -6,9 +6,10 @@ from typing import Any
 
 from support.consortium import Checks, free_ports
 from support.court.court_client import (
-    COURT, PDF, Filer, Platform, document, party, sm3, suit, upload_status)
-from support.court.court_commands import CaseSystem, Desk
-from support.court.court_restore import Pages, restore_older_copy, run_import
+    COURT, PDF, CourtPlatform, FilingClient, build_filing, filing_document, filing_party, sm3,
+    upload_status_as_file)
+from support.court.court_commands import CourtCommands, SandboxCaseSystem
+from support.court.court_restore import CourtPageClient, restore_older_backup, run_court_import
 from support.waiting import until
 
 import corrections
@@ -16,29 +17,29 @@ import corrections
 check = Checks()
 BETTER, RULING, MORE = PDF + b"% better\n", PDF + b"% ruling\n", PDF + b"% more\n"
 LINES: dict[str, Any] = {
-    **{name: suit(name, participants=[party("plaintiff", "91379999MA00000016"),
-                                      party("defendant", number)])
+    **{name: build_filing(name, participants=[filing_party("plaintiff", "91379999MA00000016"),
+                                              filing_party("defendant", number)])
        for name, number in (("S1", "92379999MA00000026"), ("K1", "92379999MA0000003X"),
                             ("A1", "92379999MA00000042"), ("D1", "92379999MA00000050"),
                             ("T1", "92379999MA00000069"),
                             ("X1", "92379999MA00000085"))},
-    "M1": suit("M1", participants=[party("plaintiff", "91379999MA00000016"),
-                                   party("defendant", "92379999MA00000077")],
-               documents=[document("complaint", MORE)]),
+    "M1": build_filing("M1", participants=[filing_party("plaintiff", "91379999MA00000016"),
+                                           filing_party("defendant", "92379999MA00000077")],
+                       documents=[filing_document("complaint", MORE)]),
     "V1": corrections.MOVED,
     "A1-C0": {"reference": "A1-C0", "kind": "withdrawal", "court": COURT, "about": "A1",
-              "documents": [document("withdrawal_request", PDF)]},
+              "documents": [filing_document("withdrawal_request", PDF)]},
     "A1-C1": {"reference": "A1-C1", "kind": "withdrawal", "court": COURT, "about": "A1",
-              "documents": [document("withdrawal_request", PDF)]},
+              "documents": [filing_document("withdrawal_request", PDF)]},
     "S1-B1": {"reference": "S1-B1", "kind": "supplement", "court": COURT, "about": "S1",
-              "documents": [document("identity", BETTER)]}}
+              "documents": [filing_document("identity", BETTER)]}}
 
 
 def errors(result: dict[str, Any]) -> list[str]:
     return [e["code"] for e in result.get("errors", []) if e["hinders"] == "receipt"]
 
 
-def live_on(desk: Desk, filer: Filer) -> dict[str, Any]:
+def live_on(desk: CourtCommands, filer: FilingClient) -> dict[str, Any]:
     """What is lost: a supplement, a case number, refusals of a suit and of its withdrawal, two
     requests."""
     filer.put(MORE)
@@ -64,26 +65,26 @@ def live_on(desk: Desk, filer: Filer) -> dict[str, Any]:
     return {name: filer.get(f"/v1/filings/{name}")[2] for name in LINES}
 
 
-def wrong_receipts(filer: Filer, other: Filer, held: dict[str, Any]) -> None:
+def wrong_receipts(filer: FilingClient, other: FilingClient, held: dict[str, Any]) -> None:
     line, status = LINES["S1-B1"], held["S1-B1"]
     filer.put(BETTER)
     check("a supplement whose request is lost is refused", errors(filer.post(line)[0]) ==
           ["not_asked"])
-    upload_status(filer, {**status, "receipt": held["A1"]["receipt"]})
+    upload_status_as_file(filer, {**status, "receipt": held["A1"]["receipt"]})
     check("a receipt of another line gives nothing", errors(filer.post(line)[0]) == ["not_asked"])
     body, _, signature = status["receipt"].rpartition(" ")
     turned = signature[:40] + ("A" if signature[40] != "A" else "B") + signature[41:]
-    upload_status(filer, {**status, "receipt": f"{body} {turned}"})
+    upload_status_as_file(filer, {**status, "receipt": f"{body} {turned}"})
     check("nor does a wrong signature", errors(filer.post(line)[0]) == ["not_asked"])
     other.put(PDF)
-    upload_status(other, held["A1"])
+    upload_status_as_file(other, held["A1"])
     taken = other.post(LINES["A1"])[0]
     check("another filer's status is no news of his", taken["result"] == "received" and
           taken["status"]["receipt"] != held["A1"]["receipt"], taken)
 
 
-def first_receipts(filer: Filer, held: dict[str, Any]) -> None:
-    upload_status(filer, held["S1-B1"])
+def first_receipts(filer: FilingClient, held: dict[str, Any]) -> None:
+    upload_status_as_file(filer, held["S1-B1"])
     ready = filer.check(LINES["S1-B1"])[0]
     check("a dry run says the same, and takes nothing", ready["result"] == "ready" and
           filer.get("/v1/filings/S1-B1")[0] == 404, ready)
@@ -92,12 +93,12 @@ def first_receipts(filer: Filer, held: dict[str, Any]) -> None:
           again["status"]["receipt"] == held["S1-B1"]["receipt"] and
           again["status"]["version"] > held["S1-B1"]["version"], again)
     check("and its suit has it", filer.get("/v1/filings/S1")[2]["state"] == "received")
-    upload_status(filer, held["A1"])
+    upload_status_as_file(filer, held["A1"])
     again = filer.post(LINES["A1"])[0]
     check("a suit too, whatever others have filed since", again["result"] == "received" and
           [again["status"][m] for m in ("receipt", "received_at")] ==
           [held["A1"][m] for m in ("receipt", "received_at")], again)
-    upload_status(filer, held["A1-C1"])
+    upload_status_as_file(filer, held["A1-C1"])
     asked = filer.post(LINES["A1-C1"])[0]["status"]
     number = until(lambda: filer.get("/v1/filings/A1")[2].get("case_number"))
     check("the case system gives its first number again", number == held["A1"]["case_number"],
@@ -106,8 +107,8 @@ def first_receipts(filer: Filer, held: dict[str, Any]) -> None:
           (held["A1-C1"]["state"], filer.get("/v1/filings/A1")[2]["state"]), asked)
 
 
-def missing_files(filer: Filer, held: dict[str, Any]) -> None:
-    upload_status(filer, held["M1"])
+def missing_files(filer: FilingClient, held: dict[str, Any]) -> None:
+    upload_status_as_file(filer, held["M1"])
     check("files that are lost too are asked for", errors(filer.post(LINES["M1"])[0]) ==
           ["file_missing"])
     filer.put(MORE)
@@ -116,12 +117,12 @@ def missing_files(filer: Filer, held: dict[str, Any]) -> None:
           again["status"]["receipt"] == held["M1"]["receipt"], again)
 
 
-def told(desk: Desk, user: str, name: str) -> list[tuple[str, str]]:
+def told(desk: CourtCommands, user: str, name: str) -> list[tuple[str, str]]:
     return [(t["role"], t["entry"]["code"]) for t in desk.act(user, "show", name)["told"]]
 
 
-def refusal(desk: Desk, filer: Filer, held: dict[str, Any]) -> None:
-    upload_status(filer, held["D1"])
+def refusal(desk: CourtCommands, filer: FilingClient, held: dict[str, Any]) -> None:
+    upload_status_as_file(filer, held["D1"])
     state = filer.post(LINES["D1"])[0]["status"]["state"]
     check("what nobody has signed moves nothing", state == "received")
     check("the judge finds it", told(desk, "judge", "D1") == [("judge", "refused")] and
@@ -137,8 +138,8 @@ def refusal(desk: Desk, filer: Filer, held: dict[str, Any]) -> None:
     check("once", desk.act("judge", "enter", "D1") == 1 and not told(desk, "judge", "D1"))
 
 
-def refused_request(desk: Desk, filer: Filer, held: dict[str, Any]) -> None:
-    upload_status(filer, held["A1-C0"])
+def refused_request(desk: CourtCommands, filer: FilingClient, held: dict[str, Any]) -> None:
+    upload_status_as_file(filer, held["A1-C0"])
     filer.post(LINES["A1-C0"])
     entered = [desk.act("judge", "enter", name)["docket"][-1]["code"]
                for name in ("A1-C0", "ccb.sd/A1")]
@@ -147,20 +148,20 @@ def refused_request(desk: Desk, filer: Filer, held: dict[str, Any]) -> None:
           "A1" in [s["reference"] for s in desk.act("clerk", "list", "notice")])
     asked = held["A1-C1"]
     granted = {"at": asked["received_at"], "by": "clerk", "code": "accepted"}
-    upload_status(filer, {**asked, "docket": [*asked["docket"], granted]})
+    upload_status_as_file(filer, {**asked, "docket": [*asked["docket"], granted]})
     filer.post(LINES["A1-C1"])
     check("no clerk grants one on its filer's word", desk.act("clerk", "enter", "A1-C1") == 1 and
           desk.act("clerk", "reject", "A1-C1")["state"] == "received")
 
 
-def struck_step(desk: Desk, filer: Filer) -> None:
+def struck_step(desk: CourtCommands, filer: FilingClient) -> None:
     held = filer.get("/v1/filings/A1")[2]
     at = held["received_at"]
     step = {"at": at, "when": at, "by": "clerk", "code": "proof_due"}
     steps = [{**step, "until": "2040-01-01"},
              {**step, "code": "struck", "result": "proof_due", "strikes": at},
              {**step, "until": "2040-02-02"}]
-    upload_status(filer, {**held, "docket": held["docket"] + steps})
+    upload_status_as_file(filer, {**held, "docket": held["docket"] + steps})
     filer.post(LINES["A1"])
     for _ in steps:
         desk.act("clerk", "enter", "ccb.sd/A1")
@@ -169,7 +170,7 @@ def struck_step(desk: Desk, filer: Filer) -> None:
           [e.get("until") for e in steps])
 
 
-def trial_steps(desk: Desk, filer: Filer) -> None:
+def trial_steps(desk: CourtCommands, filer: FilingClient) -> None:
     held = filer.get("/v1/filings/A1")[2]
     at = held["received_at"]
     step = {"at": at, "when": at, "by": "clerk", "party": 2}
@@ -180,7 +181,7 @@ def trial_steps(desk: Desk, filer: Filer) -> None:
              {**step, "by": "platform", "code": "settlement_reply", "result": "declined"},
              {**step, "by": "judge", "code": "jurisdiction_decided", "result": "transferred",
               "court": "澜屿县人民法院"}]
-    upload_status(filer, {**held, "docket": held["docket"] + steps})
+    upload_status_as_file(filer, {**held, "docket": held["docket"] + steps})
     filer.post(LINES["A1"])
     for one in steps:
         desk.act("judge" if one["by"] == "judge" else "clerk", "enter", "ccb.sd/A1")
@@ -196,8 +197,8 @@ def trial_steps(desk: Desk, filer: Filer) -> None:
           struck == ["served", "heard", "heard", "settlement_reply"], struck)
 
 
-def transfer(desk: Desk, filer: Filer, held: dict[str, Any]) -> None:
-    upload_status(filer, held["X1"])
+def transfer(desk: CourtCommands, filer: FilingClient, held: dict[str, Any]) -> None:
+    upload_status_as_file(filer, held["X1"])
     filer.post(LINES["X1"])
     check("steps are entered in their order, each at the court that had it",
           desk.act("other", "enter", "X1") == 1 and
@@ -206,8 +207,9 @@ def transfer(desk: Desk, filer: Filer, held: dict[str, Any]) -> None:
           desk.act("other", "enter", "X1")["state"] == "supplement_due")
 
 
-def requests(desk: Desk, filer: Filer, clerk: Pages, held: dict[str, Any]) -> None:
-    upload_status(filer, held["K1"])
+def requests(desk: CourtCommands, filer: FilingClient, clerk: CourtPageClient,
+             held: dict[str, Any]) -> None:
+    upload_status_as_file(filer, held["K1"])
     known = filer.post(LINES["K1"])[0]
     check("what is here is repeated, and keeps its version", known["result"] == "repeated" and
           known["status"]["version"] < held["K1"]["version"], known)
@@ -223,15 +225,15 @@ def requests(desk: Desk, filer: Filer, clerk: Pages, held: dict[str, Any]) -> No
     made_up = [{"at": "yesterday", "by": "judge", "code": "refused"},
                {"at": held["T1"]["received_at"], "by": "clerk", "code": "notice", "text": ["x"]},
                {"at": held["T1"]["received_at"], "by": "clerk", "code": "transferred"}]
-    upload_status(filer,
-                  {**held["T1"], "court": "鲁0000", "docket": held["T1"]["docket"] + made_up})
+    upload_status_as_file(filer, {**held["T1"], "court": "鲁0000",
+                                  "docket": held["T1"]["docket"] + made_up})
     filer.post(LINES["T1"])
     check("what has no form of an entry is not offered", told(desk, "clerk", "T1") ==
           [("clerk", "supplement_due"), ("clerk", "transferred")], told(desk, "clerk", "T1"))
     check("a request may be rejected", desk.act("clerk", "reject", "T1")["state"] == "received")
     check("no court is made up", desk.act("clerk", "enter", "T1") == 1 and
           desk.act("clerk", "reject", "T1")["court"] == COURT)
-    upload_status(filer, held["T1"])
+    upload_status_as_file(filer, held["T1"])
     filer.post(LINES["T1"])
     check("and is not asked about again", not told(desk, "clerk", "T1"))
     check("nothing is left to enter", not desk.act("clerk", "list", "told"))
@@ -241,21 +243,21 @@ def requests(desk: Desk, filer: Filer, clerk: Pages, held: dict[str, Any]) -> No
 
 def main() -> None:
     held: dict[str, Any] = {}
-    with Platform() as chain:
-        CaseSystem(chain, 2)
+    with CourtPlatform() as chain:
+        SandboxCaseSystem(chain, 2)
         (chain.folder / "portfolio/behaviour.json").write_text(
             '{"settings": {"court_step_s": 0}}', encoding="utf-8")
         port = free_ports(1)
         with open(chain.place / "platform.yaml", "a", encoding="utf-8") as config:
             config.write(f"pages_port: {port}\n")
         chain.start_all()
-        filer, desk = chain.open_court(), Desk(chain)
+        filer, desk = chain.start_platform(), CourtCommands(chain)
         filer.post(LINES["S1"], LINES["K1"])
-        filer = restore_older_copy(chain, lambda filer: held.update(live_on(desk, filer)))
-        done = until(lambda: (t := run_import(chain, "--by", "lin"))[0] == 0 and t[1])
+        filer = restore_older_backup(chain, lambda filer: held.update(live_on(desk, filer)))
+        done = until(lambda: (t := run_court_import(chain, "--by", "lin"))[0] == 0 and t[1])
         check("the chain has a receipt for each that is lost", done and done["lost"] ==
               len(LINES) - 2, done)
-        wrong_receipts(filer, chain.filer(1), held)
+        wrong_receipts(filer, chain.filing_client(1), held)
         first_receipts(filer, held)
         missing_files(filer, held)
         refusal(desk, filer, held)
@@ -263,13 +265,13 @@ def main() -> None:
         struck_step(desk, filer)
         trial_steps(desk, filer)
         transfer(desk, filer, held)
-        clerk = Pages(port, "clerk")
-        upload_status(filer, held["V1"])
+        clerk = CourtPageClient(port, "clerk")
+        upload_status_as_file(filer, held["V1"])
         corrections.enter_again(check, desk, filer, clerk)
         requests(desk, filer, clerk, held)
         corrections.correct_values(check, desk, filer, clerk)
         corrections.search_follows(check, desk, clerk)
-        corrections.ask_judge(check, desk, filer, Pages(port, "judge"))
+        corrections.ask_judge(check, desk, filer, CourtPageClient(port, "judge"))
         chain.kill("cases")
         check("it stops when asked", set(chain.stop_all()) == {0})
     check.finish()

@@ -5,18 +5,20 @@ import json
 import subprocess
 
 from support.consortium import Checks
-from support.court.court_client import PDF, Platform, party
-from support.court.court_commands import status
-from support.court.court_restore import Pages
-from support.court.party_case import ELEMENTS, GUARANTOR, LAWYER, PARTICIPANTS, Case, day
+from support.court.court_client import PDF, CourtPlatform, filing_party
+from support.court.court_commands import filing_status
+from support.court.court_restore import CourtPageClient
+from support.court.registered_suit import (
+    ELEMENTS, GUARANTOR, LAWYER, PARTICIPANTS, RegisteredSuit, date_in_days)
 
 check = Checks()
 FILED = {"address": "云汀市旧街1号", "phone": "15400000001", "employer": "旧厂"}
 OWN = {"address": "澜屿县新街9号", "phone": "+852 5550 0009", "employer": "新厂"}
 CLAUSE = "借款合同第八条约定的保证人的诉讼文书送达地址：罗春燕，云汀市旧街1号。"
-SURETY = party("defendant", GUARANTOR, name="罗春燕", type="person", address=FILED["address"],
-               phone=FILED["phone"],
-               elements={"employer": FILED["employer"], "electronic_service": "签约时已同意"})
+SURETY = filing_party("defendant", GUARANTOR, name="罗春燕", type="person",
+                      address=FILED["address"], phone=FILED["phone"],
+                      elements={"employer": FILED["employer"],
+                                "electronic_service": "签约时已同意"})
 ACCELERATED = ELEMENTS | {
     "early_maturity": "是", "facts_text": "原告宣布借款提前到期，通知于2026年10月24日送达。",
     "security_claim": "被告罗春燕承担连带清偿责任",
@@ -30,7 +32,7 @@ def text_of(pdf):
 
 def judge_reads(case, page):
     if "judge" not in case.staff:
-        case.staff["judge"] = Pages(case.desk_port, "judge")
+        case.staff["judge"] = CourtPageClient(case.desk_port, "judge")
     return case.staff["judge"].call("GET", f"cases/ccb.sd/S/{page}")[1]
 
 
@@ -112,20 +114,21 @@ def check_address(case, keeper, guarantor):
     waiting = case.staff["clerk"].call("GET", "forwards")[1]["papers"]["rows"]
     check("it is neither forwarded nor taken back", "forward_by" not in paper
           and number not in [row.get("paper") for row in waiting]
-          and case.act("clerk", 3, "forward", paper=number)[0] == 409
+          and case.post_defendant_action("clerk", 3, "forward", paper=number)[0] == 409
           and guarantor.call("POST", f"papers/{number}/take-back")[0] == 409)
     texts = [sign(guarantor, {"remarks": "无"}),
              *(text_of(guarantor.get(f"forms/{name}")[1]) for name in ("answer", "challenge"))]
     check("his other papers refer to it, and have neither version", all(
         "见《送达地址确认书》" in text and not any(w in text for w in (*own, *FILED.values()))
         for text in texts), texts)
-    case.act("clerk", 3, "forward", paper=number + 1)
-    seen = [status(case.filer, "S"), keeper.get("suit")[1], keeper.get("papers")[1]]
+    case.post_defendant_action("clerk", 3, "forward", paper=number + 1)
+    seen = [filing_status(case.filer, "S"), keeper.get("suit")[1], keeper.get("papers")[1]]
     check("neither the bank nor the other defendant can read it",
           OWN["address"] not in json.dumps(seen, ensure_ascii=False)
           and case.filer.get(f"/v1/files/{paper['sm3']}")[0] == 404
           and keeper.get(f"suit/papers/{paper['sm3']}")[0] == 404)
-    case.act("clerk", 3, "address", PDF, on=day(0), address="石榴峪区3号")
+    case.post_defendant_action("clerk", 3, "address", PDF, on=date_in_days(0),
+                               address="石榴峪区3号")
     check("a later one on paper counts, and the first stays",
           service()["confirmed"]["address"] == "石榴峪区3号"
           and guarantor.get(f"papers/{number}/file")[0] == 200, service())
@@ -148,18 +151,20 @@ def check_address_outside(case, keeper, guarantor):
     check("an address that cannot be printed is refused",
           code == 400 and "无法打印" in refusal["detail"], refusal)
     check("addresses in the mainland prompt no question", not any(asked()), asked())
-    before = status(case.filer, "S")
+    before = filing_status(case.filer, "S")
     guarantor.submit("address", **OWN | {"address": "香港九龙弥敦道9号"})
     check("one outside prompts the question about her domicile", all(asked()), asked())
     check("and tells the others nothing",
-          status(case.filer, "S") == before and "弥敦道" not in str(keeper.get("others")[1]))
-    case.enter_step("clerk", "domicile", party=3, result="mainland")
+          filing_status(case.filer, "S") == before and "弥敦道" not in str(keeper.get("others")[1]))
+    case.add_docket_entry("clerk", "domicile", party=3, result="mainland")
     check("the clerk's entry answers it", not any(asked()), asked())
-    case.act("clerk", 3, "address", PDF + b"%moved", on=day(0), address="澳门新马路1号")
+    case.post_defendant_action("clerk", 3, "address", PDF + b"%moved", on=date_in_days(0),
+                               address="澳门新马路1号")
     check("a later address on paper prompts it again", all(asked()), asked())
     for _ in range(2):
-        case.desk("clerk", "docket", {"code": "domicile", "party": 3, "result": "mainland"}, None)
-    entries = [e for e in status(case.filer, "S")["docket"] if e["code"] == "domicile"]
+        case.post_as_staff("clerk", "docket",
+                           {"code": "domicile", "party": 3, "result": "mainland"}, None)
+    entries = [e for e in filing_status(case.filer, "S")["docket"] if e["code"] == "domicile"]
     check("and the same answer ends it, with one more entry",
           not any(asked()) and len(entries) == 2, entries)
     case.commands.act("clerk", "correct", "S", "--text", "号码有误",
@@ -180,11 +185,12 @@ def check_authority(keeper, guarantor):
 
 
 def main():
-    with Platform() as chain:
-        case = Case(chain, [*PARTICIPANTS[:2], SURETY], ACCELERATED)
+    with CourtPlatform() as chain:
+        case = RegisteredSuit(chain, [*PARTICIPANTS[:2], SURETY], ACCELERATED)
         for place in (2, 3):
-            case.enter_step("clerk", "served", party=place)
-        keeper, guarantor = case.keeper(), case.page.visitor(case.number, GUARANTOR)
+            case.add_docket_entry("clerk", "served", party=place)
+        keeper, guarantor = case.sign_in_shopkeeper(), case.page.sign_in_defendant(case.number,
+                                                                                   GUARANTOR)
         check_questions(keeper, guarantor)
         check_authority(keeper, guarantor)
         check_address(case, keeper, guarantor)

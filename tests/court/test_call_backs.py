@@ -7,7 +7,7 @@ import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 from support.consortium import Checks
-from support.court.court_client import PDF, Platform, suit
+from support.court.court_client import PDF, CourtPlatform, build_filing
 from support.waiting import until
 
 check = Checks()
@@ -49,16 +49,16 @@ class Silent:
 def main():
     listener, silent = ThreadingHTTPServer(("127.0.0.1", 0), Listener), Silent()
     threading.Thread(target=listener.serve_forever, daemon=True).start()
-    with Platform(call_back=f"http://127.0.0.1:{listener.server_port}/court-calls") as chain:
+    with CourtPlatform(call_back=f"http://127.0.0.1:{listener.server_port}/court-calls") as chain:
         config = chain.place / "platform.yaml"
         head, _, tail = config.read_text("utf-8").rpartition(f":{listener.server_port}/")
         config.write_text(f"{head}:{silent.port}/{tail}", encoding="utf-8")  # of the second filer
         chain.start_all()
-        filer, other = chain.open_court(), chain.filer(1)
+        filer, other = chain.start_platform(), chain.filing_client(1)
         other.put(PDF)
-        other.post(*[suit(f"H{i}") for i in range(3)])
+        other.post(*[build_filing(f"H{i}") for i in range(3)])
         check("his address is asked", until(lambda: silent.asked))
-        filer.post(*[suit(f"C{i}", subject=[f"JJ-C{i}"]) for i in range(CHANGES)])
+        filer.post(*[build_filing(f"C{i}", subject=[f"JJ-C{i}"]) for i in range(CHANGES)])
         told = until(lambda: len(SEEN) >= CHANGES)
         check("everybody else is told before his own changes had their turn",
               told and len(silent.asked) < 3, (SEEN, len(silent.asked)))

@@ -11,13 +11,14 @@ import urllib.request
 import zipfile
 from pathlib import Path
 
-from support.case_news import answer, tell
+from support.case_system_events import decide_motion, report_case_event
 from support.consortium import Checks, free_ports, run
 from support.court.court_client import (
-    COURT, PDF, ROOT, Platform, document, item, party, record, sm3, suit, upload_status)
-from support.court.court_commands import PASSWORD, CaseSystem, Desk
-from support.court.court_restore import restore_older_copy
-from support.documents.small_files import pdf
+    COURT, PDF, ROOT, CourtPlatform, build_filing, evidence_item, filing_document, filing_party,
+    record_contract, sm3, upload_status_as_file)
+from support.court.court_commands import PASSWORD, CourtCommands, SandboxCaseSystem
+from support.court.court_restore import restore_older_backup
+from support.documents.minimal_files import pdf
 from support.page_client import PageClient
 from support.waiting import until
 
@@ -25,10 +26,10 @@ check = Checks()
 HOUR_MS, LIMIT = 3_600_000, 20_971_520
 WAITING, SENT, REFUSED, MANUAL = 1, 2, 3, 4
 NUMBER, ADDRESS = "379999198704120115", "云汀市青棠区公正街1号"
-PARTIES = [party("plaintiff", "91379999MA00000016", name="示例银行"),
-           party("defendant", "92379999MA00000026", elements={"representative": "张三"}),
-           party("defendant", NUMBER, type="person", name="李四", address=ADDRESS),
-           party("agent", "379999199001010012", type="person", name="李四")]
+PARTIES = [filing_party("plaintiff", "91379999MA00000016", name="示例银行"),
+           filing_party("defendant", "92379999MA00000026", elements={"representative": "张三"}),
+           filing_party("defendant", NUMBER, type="person", name="李四", address=ADDRESS),
+           filing_party("agent", "379999199001010012", type="person", name="李四")]
 ELEMENTS = {"principal": "499999.50", "principal.2": "0.50", "term_interest": "30978.61",
             "interest": "30978.61", "interest_until": "2026-06-30", "other_facts": "不发送",
             "interest_until.2": "2026-06-30", "annual_rate": "4.35", "annual_rate.2": "5.00",
@@ -44,7 +45,7 @@ JUDGMENT = {"kind": "民事判决书", "result": "支持原告全部诉讼请求
 
 class CaseFileSetup:
     def __init__(self, chain, layout):
-        self.chain, self.cases, self.port = chain, CaseSystem(chain, layout), free_ports(2)
+        self.chain, self.cases, self.port = chain, SandboxCaseSystem(chain, layout), free_ports(2)
         self.config, self.own = chain.place / "platform.yaml", chain.place / "mapping.json"
         text = self.config.read_text("utf-8")
         shipped = text.partition("case_system: ")[2].partition("\n")[0]
@@ -58,10 +59,10 @@ class CaseFileSetup:
                                f"party_url: http://127.0.0.1:{self.port + 1}/party\n", "utf-8")
         self.behave()
         chain.start_all()
-        self.certificate, self.contract = record(chain)
+        self.certificate, self.contract = record_contract(chain)
         self.sql = chain.databases["court"].sql
         self.start()
-        self.desk = Desk(chain)
+        self.desk = CourtCommands(chain)
 
     def write_mapping(self, *without, **changes):
         self.own.write_text(json.dumps(
@@ -71,7 +72,7 @@ class CaseFileSetup:
         if "court" in self.chain.children:
             self.chain.stop("court")
         self.write_mapping(*without, **changes)
-        self.filer, self.sessions = self.chain.open_court(), {}
+        self.filer, self.sessions = self.chain.start_platform(), {}
 
     def page(self, user, method, path, body=None, paper=None):
         if user not in self.sessions:
@@ -102,7 +103,7 @@ class CaseFileSetup:
                      lambda found: len(found) >= count)[count - 1]
 
     def tell(self, reference, what, **says):
-        tell(self.cases.port, self.number(reference), what, **says)
+        report_case_event(self.cases.port, self.number(reference), what, **says)
 
     def case(self, reference):
         number = self.number(reference)
@@ -140,12 +141,12 @@ class CaseFileSetup:
         for content in (*papers, *exhibits, self.certificate):
             for at in range(0, len(content), 1 << 22):
                 self.filer.put(content[at:at + (1 << 22)], len(content), at, sm3(content))
-        evidence = [item(n, content, self.certificate if n == 1 else None)
+        evidence = [evidence_item(n, content, self.certificate if n == 1 else None)
                     for n, content in enumerate(exhibits, 1)]
         evidence[1]["name"], evidence[2]["name"] = "张三的身份证", "李四的身份证"
-        result = self.filer.post(suit(
+        result = self.filer.post(build_filing(
             reference, participants=PARTIES, elements=ELEMENTS, evidence=evidence,
-            documents=[document(slot, paper)
+            documents=[filing_document(slot, paper)
                        for slot, paper in zip(slots, papers, strict=True)]))[0]
         assert result["result"] == "received", result
 
@@ -209,9 +210,9 @@ def values(w):
     until(lambda: w.case("A")["parties"][2][names["address"]] == "新地址")
     for name, elements in ("same", {"other_facts": "另述"}), ("more", {"principal.2": "100.50"}):
         w.filer.post({"reference": f"A-{name}", "kind": "amendment", "court": COURT, "about": "A",
-                      "documents": [document("amendment_request", PDF)],
+                      "documents": [filing_document("amendment_request", PDF)],
                       "elements": ELEMENTS | elements})
-        answer(w.cases.port, w.number("A"), "amendment")
+        decide_motion(w.cases.port, w.number("A"), "amendment")
         until(lambda name=name: w.status(f"A-{name}")["state"] == "accepted")
         until(lambda: not w.sql("SELECT 1 FROM case_update WHERE next_ms > 0"))
     case = w.case("A")
@@ -300,7 +301,7 @@ def failing(w):
     w.receive("D")
     w.desk.act("clerk", "accept", "D")
     w.filer.post({"reference": "B-enforcement", "kind": "enforcement", "court": COURT, "about": "B",
-                  "amount": "1.00", "documents": [document("enforcement_request", PDF)]})
+                  "amount": "1.00", "documents": [filing_document("enforcement_request", PDF)]})
     until(lambda: w.sql("SELECT 1 FROM case_request WHERE failing_since_ms > 0")
           and len(w.items("B")) > 19)
     is_early = w.alarms()
@@ -326,16 +327,17 @@ def restored(w):
     def amend(filer, name, content=None):
         paper, before = pdf(content or name), len(w.items("D"))
         if name in held:
-            upload_status(filer, held[name])
+            upload_status_as_file(filer, held[name])
         filer.put(paper)
         filer.post({"reference": name, "kind": "amendment", "court": COURT, "about": "D",
-                    "documents": [document("amendment_request", paper)], "elements": ELEMENTS})
+                    "documents": [filing_document("amendment_request", paper)],
+                    "elements": ELEMENTS})
         until(lambda: len(w.items("D")) > before)
         held[name] = filer.get(f"/v1/filings/{name}")[2]
         return w.settled("D")[before:]
 
-    w.filer = restore_older_copy(w.chain,
-                                 lambda filer: [amend(filer, name) for name in ("D-1", "D-2")])
+    w.filer = restore_older_backup(w.chain,
+                                   lambda filer: [amend(filer, name) for name in ("D-1", "D-2")])
     states = [amend(w.filer, name) for name in ("D-2", "D-3", "D-1")]
     digests = [f["sm3"] for f in w.files("D")]
     check("after a restore, a file that has another number is neither sent again nor imported",
@@ -347,7 +349,7 @@ def restored(w):
 
     w.chain.stop("court")
     assert run("make-master", "--replace", "--config", w.config, "--by", "管理员").returncode == 0
-    w.filer, w.sessions = w.chain.open_court(), {}
+    w.filer, w.sessions = w.chain.start_platform(), {}
     order = {"cases": [{"organisation": "ccb.sd", "reference": "D"}], "scope": "all"}
     path = f"downloads/{w.page('clerk', 'POST', 'downloads', order)[1]['id']}"
     archive = zipfile.ZipFile(io.BytesIO(w.page("clerk", "GET", path)[1]))
@@ -394,7 +396,7 @@ def wrong_mappings(w):
 
 
 def main():
-    with Platform() as chain:
+    with CourtPlatform() as chain:
         world = CaseFileSetup(chain, int(sys.argv[1]) if len(sys.argv) > 1 else 2)
         for part in (whole_file, values, papers, failing, restored, other_mappings,
                      wrong_mappings):

@@ -5,11 +5,11 @@ import json
 import subprocess
 
 from support.consortium import Checks
-from support.court.court_client import PDF, Platform
-from support.court.court_commands import status
-from support.court.party_case import GUARANTOR, LAWYER, Case, day
-from support.documents.self_checking import archive_of
-from support.documents.small_files import jpeg
+from support.court.court_client import PDF, CourtPlatform
+from support.court.court_commands import filing_status
+from support.court.registered_suit import GUARANTOR, LAWYER, RegisteredSuit, date_in_days
+from support.documents.minimal_files import jpeg
+from support.documents.self_checking_html import open_embedded_archive
 from support.waiting import until
 
 SHOP, SURETY = 2, 3
@@ -30,7 +30,7 @@ def hand_in(visitor, name):
 
 
 def forward(case, *papers, user="clerk"):
-    return case.desk(user, "forwards", {"papers": list(papers)}, None)
+    return case.post_as_staff(user, "forwards", {"papers": list(papers)}, None)
 
 
 def shown_to(visitor):
@@ -39,25 +39,26 @@ def shown_to(visitor):
 
 
 def forwarded_names(case):
-    return [file["name"] for entry in status(case.filer, "S")["docket"]
+    return [file["name"] for entry in filing_status(case.filer, "S")["docket"]
             for file in entry.get("files", []) if file["slot"] == "party_paper"]
 
 
 def write_papers(case):
     """Returns the numbers of the shop's papers."""
-    case.enter_step("clerk", "served", party=SHOP)
-    keeper = case.keeper()
-    case.act("clerk", SHOP, "appoint", name="顾明", number=LAWYER, relation="律师", until=day(90),
-             powers="special")
-    case.act("second", SHOP, "allow", agent=1)
-    lawyer = case.page.visitor(case.number, LAWYER)
+    case.add_docket_entry("clerk", "served", party=SHOP)
+    keeper = case.sign_in_shopkeeper()
+    case.post_defendant_action("clerk", SHOP, "appoint", name="顾明", number=LAWYER,
+                               relation="律师", until=date_in_days(90), powers="special")
+    case.post_defendant_action("second", SHOP, "allow", agent=1)
+    lawyer = case.page.sign_in_defendant(case.number, LAWYER)
     n = {"replaced": keeper.submit("answer", answer={"remarks": "初稿"})[1]["number"]}
     n |= {name: hand_in(keeper, name) for name in ("收条", "错图", "居民身份证", "病历")}
     keeper.call("POST", f"papers/{n['错图']}/take-back")
     n["answer"] = lawyer.submit("answer", answer=ANSWER)[1]["number"]
     n["offer"] = keeper.submit("propose", months=12, monthly="20,000")[1]["number"]
     n["request"] = keeper.submit("request", what="witness", text=f"证人电话{MOBILE}")[1]["number"]
-    n["scan"] = case.act("clerk", SHOP, "challenge", PDF + b"%scan", on=day(0))[1]["paper"]
+    n["scan"] = case.post_defendant_action("clerk", SHOP, "challenge", PDF + b"%scan",
+                                           on=date_in_days(0))[1]["paper"]
     n["address"] = keeper.submit("address", address="青棠区望海街9号",
                                  phone=MOBILE)[1]["number"]
     n["账本"] = hand_in(keeper, "账本")
@@ -89,18 +90,19 @@ def check_forwarding(case, n):
           {"被告一证据1.jpg", "被告一证据3.jpg", "被告一证据4.jpg"} <= set(names), names)
     check("his address for service cannot be passed on",
           forward(case, paper("address", is_shared=True))[1]["refusals"]
-          and case.act("clerk", SHOP, "share", paper=n["address"], is_shared=True)[0] == 409)
+          and case.post_defendant_action("clerk", SHOP, "share", paper=n["address"],
+                                         is_shared=True)[0] == 409)
     check("a repeat is no error, and changes nothing",
           forward(case, paper("病历", is_shared=True)) == (200, {"refusals": []})
-          and case.act("clerk", SHOP, "forward", paper=n["收条"])[0] == 200
+          and case.post_defendant_action("clerk", SHOP, "forward", paper=n["收条"])[0] == 200
           and forwarded_names(case) == names)
 
 
 def check_reading(case, keeper, n):
-    surety = case.page.visitor(case.number, GUARANTOR)
+    surety = case.page.sign_in_defendant(case.number, GUARANTOR)
     check("an unserved defendant reads nothing", {surety.get(path)[0] for path in (
         "others", f"others/{SHOP}/{n['收条']}/file")} == {409})
-    case.enter_step("clerk", "served", party=SURETY)
+    case.add_docket_entry("clerk", "served", party=SURETY)
     check("once served, he sees the answer and the receipt, and that four papers are withheld",
           shown_to(surety) == (["被告一证据1：收条", "答辩状"], 4), surety.get("others"))
     opened = {name for name, number in n.items() for part in ("file", "certificate")
@@ -114,7 +116,7 @@ def check_reading(case, keeper, n):
         path.write_bytes(until(lambda part=part: surety.get(f"others/{SHOP}/{n['收条']}/{part}"),
                                lambda got: got[0] == 200)[1])
     check("he verifies the exhibit", case.chain.verify(*paths)[0] == 0)
-    archive = archive_of(surety.get("suit/case.html")[1])
+    archive = open_embedded_archive(surety.get("suit/case.html")[1])
     held = list(map(archive.read, archive.namelist()))
     check("his case file holds the same papers, and tells of the withheld ones",
           {name for name, number in n.items() if keeper.get(f"papers/{number}/file")[1] in held}
@@ -141,14 +143,15 @@ def check_reports(case, keeper, surety):
 
 def check_later_choice(case, surety, n):
     def share(name, is_shared=True, user="clerk"):
-        return case.act(user, SHOP, "share", paper=n[name], is_shared=is_shared)[0]
+        return case.post_defendant_action(user, SHOP, "share", paper=n[name],
+                                          is_shared=is_shared)[0]
 
     codes = [share("offer"), share("居民身份证"), share("账本"), share("错图"), share("scan", None),
              share("scan", user="judge"), share("scan"), share("收条", False)]
     check("the clerk shares a reviewed scan later, or withholds a shared paper",
           codes == [409, 409, 409, 404, 400, 403, 200, 200]
           and shown_to(surety) == (["答辩状", "管辖权异议申请书"], 4), codes)
-    case.enter_step("judge", "dropped", PDF + b"%dropped", party=SURETY)
+    case.add_docket_entry("judge", "dropped", PDF + b"%dropped", party=SURETY)
     check("a dropped defendant reads no more", shown_to(surety) == ([], 0))
 
 
@@ -164,8 +167,8 @@ def check_private_by_name(case, keeper):
 
 
 def main():
-    with Platform() as chain:
-        case = Case(chain)
+    with CourtPlatform() as chain:
+        case = RegisteredSuit(chain)
         keeper, n = write_papers(case)
         check_forwarding(case, n)
         surety = check_reading(case, keeper, n)

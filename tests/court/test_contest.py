@@ -11,14 +11,14 @@ from datetime import date, datetime, timedelta, timezone
 from decimal import Decimal
 from xml.etree import ElementTree
 
-from support.bank.case_commands import Desk, run_with_input
+from support.bank.case_commands import CaseCommands, run_with_stdin
 from support.consortium import Checks
-from support.court.court_client import PDF, Platform, document, suit
+from support.court.court_client import PDF, CourtPlatform, build_filing, filing_document
 from support.court.court_commands import (
-    RULING, CaseSystem, configure_case_system, join_court, status)
-from support.court.court_commands import Desk as CourtDesk
-from support.court.court_restore import Pages
-from support.court.decisions import prefilled_values
+    RULING, SandboxCaseSystem, configure_case_system, connect_bank_to_platform, filing_status)
+from support.court.court_commands import CourtCommands
+from support.court.court_restore import CourtPageClient
+from support.court.judgment_files import prefilled_values
 from support.waiting import until
 
 CONTRACT, DRAWDOWN, TERM, RATE, REPAYMENT, SUM, GUARANTEE, COSTS = (
@@ -38,20 +38,20 @@ class Case:
     """The bank's registered suit against a firm and its guarantor, with the court's staff."""
 
     def __init__(self, chain):
-        self.bank = bank = Desk(chain)
-        self.port = join_court(chain, bank)
-        CaseSystem(chain, 2)
+        self.bank = bank = CaseCommands(chain)
+        self.port = connect_bank_to_platform(chain, bank)
+        SandboxCaseSystem(chain, 2)
         configure_case_system(chain, court_step_s=0)
         bank.set_up()
-        self.filer = chain.open_court()
+        self.filer = chain.start_platform()
         self.contracts = sorted(loan["contract_no"] for loan in bank.ask("yu", "list")[1]["loans"])
         self.file(self.contracts[0])
-        self.desk = desk = CourtDesk(chain, self.court)
-        desk.add("second", self.court, "clerk")
-        desk.add("colleague", self.court, "judge")
-        desk.add("stranger", "鲁9903", "judge")
-        desk.add("auditor", "平台", "auditor")
-        self.staff = {name: Pages(self.port, name) for name in
+        self.desk = desk = CourtCommands(chain, self.court)
+        desk.add_account("second", self.court, "clerk")
+        desk.add_account("colleague", self.court, "judge")
+        desk.add_account("stranger", "鲁9903", "judge")
+        desk.add_account("auditor", "平台", "auditor")
+        self.staff = {name: CourtPageClient(self.port, name) for name in
                       ("clerk", "second", "other", "judge", "colleague", "stranger", "auditor")}
         self.register("clerk", "judge")
 
@@ -61,11 +61,11 @@ class Case:
         self.claim = bank.ask("yu", "show", self.reference)[1]["suit"]["claim"]
         assert bank.ask("feng", "approve", self.reference, "--confirm")[0] == 0
         until(lambda: bank.ask("yu", "file", self.reference)[0] == 0)
-        self.court = until(lambda: status(self.filer, self.reference).get("court"))
+        self.court = until(lambda: filing_status(self.filer, self.reference).get("court"))
 
     def register(self, clerk, judge):
         self.desk.act(clerk, "accept", self.reference)
-        until(lambda: status(self.filer, self.reference).get("case_number"))
+        until(lambda: filing_status(self.filer, self.reference).get("case_number"))
         self.call("clerk", "docket", {"code": "assigned", "judge": judge})
         self.borrower, self.guarantor = (p["place"] for p in self.get("defendants")["parties"])
 
@@ -75,8 +75,8 @@ class Case:
         other.file(self.contracts[5])
         roles = {"clerk": "clerk", "judge": "judge", "colleague": "judge"}
         for name, role in roles.items():
-            self.desk.add(f"{name}2", other.court, role)
-        other.staff = {name: Pages(self.port, f"{name}2") for name in roles}
+            self.desk.add_account(f"{name}2", other.court, role)
+        other.staff = {name: CourtPageClient(self.port, f"{name}2") for name in roles}
         other.register("clerk2", "judge2")
         return other
 
@@ -116,7 +116,7 @@ class Case:
         return [row["next"] for row in self.staff[who].call("GET", "cases")[1]["decide"]["rows"]]
 
     def entries(self, code):
-        return [e for e in status(self.filer, self.reference)["docket"] if e["code"] == code]
+        return [e for e in filing_status(self.filer, self.reference)["docket"] if e["code"] == code]
 
 
 def is_refused(answer, code, words=""):
@@ -149,7 +149,7 @@ def undefended(case):
     page = case.call("judge", "findings",
                      {"act": "save", "issue": guarantor, "result": shown["claimed"]})[1]
     award, sums = page["award"]["result"], calculate(case.claim)
-    fee = json.loads(run_with_input(json.dumps({"amount": page["amount"]}), "calc", "fee",
+    fee = json.loads(run_with_stdin(json.dumps({"amount": page["amount"]}), "calc", "fee",
                                     "--json").stdout)
     check("one finding completes the award", page["award"]["open"] == 0 and award["parts"] == sums
           and award["fee"]["total"] == award["fee"]["defendants"] == fee["half"]
@@ -392,7 +392,7 @@ def judges_rulings(case):
 
 
 def calculate(claim):
-    answer = json.loads(run_with_input(json.dumps(claim), "calc", "claim", "--json").stdout)
+    answer = json.loads(run_with_stdin(json.dumps(claim), "calc", "claim", "--json").stdout)
     return {part: answer[part]
             for part in ("principal", "interest", "penalty", "compound", "costs", "total")}
 
@@ -447,7 +447,7 @@ def amendment(case):
     ruling.write_bytes(RULING)
     case.filer.post({"reference": "MORE", "kind": "amendment", "about": case.reference,
                      "court": case.court, "amount": "999999.00",
-                     "documents": [document("amendment_request", PDF)]})
+                     "documents": [filing_document("amendment_request", PDF)]})
     check("an amendment that waits changes nothing", case.issues()[RATE]["stance"] == "agrees")
     case.desk.act("judge", "grant", "MORE", "--ruling", ruling)
     check("never says 「无争议事实」: the complaint was amended after the answers",
@@ -474,9 +474,9 @@ def judgment(case):
           == [("partly", ["D8", "D9"], None), ("not_proved", None, case.guarantor)]
           and "5,000.00" in found[0]["text"] and REASON in found[0]["text"]
           and "提前开庭" in case.entries("decision")[0]["reason"]
-          and name not in str(status(case.filer, case.reference)), found)
+          and name not in str(filing_status(case.filer, case.reference)), found)
     check("and can no longer be changed", is_refused(case.find(RATE), 409, "已随判决"))
-    docket = status(case.filer, case.reference)["docket"]
+    docket = filing_status(case.filer, case.reference)["docket"]
     for entry in (*case.entries("decision"), *found):
         struck = case.call("judge", "docket", {"code": "struck", "text": "登记有误",
                                                "entry": docket.index(entry) + 1})
@@ -498,7 +498,7 @@ def judgment(case):
 
 def without_records(case):
     case.reference = "BARE"
-    case.filer.post(suit(case.reference, court=case.court))
+    case.filer.post(build_filing(case.reference, court=case.court))
     page = case.get("contest")
     check("a suit without records has no sum, and takes no finding before its registration",
           list(page["sum"]) == ["obstacle"] and case.find(REPAYMENT)[0] == 409, page)
@@ -509,10 +509,10 @@ def without_records(case):
 def interest_as_claimed(case):
     for case.reference, claimed, runs in (("UNTIL-PAID", "是", "按另定的年利率"),
                                           ("UNTIL-SUIT", "否", "不再计息")):
-        case.filer.post(suit(case.reference, court=case.court, elements={
+        case.filer.post(build_filing(case.reference, court=case.court, elements={
             "principal": "500000.00", "penalty_rate": "6.525", "interest_until_paid": claimed}))
         case.desk.act("clerk", "accept", case.reference)
-        until(lambda: status(case.filer, case.reference).get("case_number"))
+        until(lambda: filing_status(case.filer, case.reference).get("case_number"))
         case.call("judge", "docket", {"code": "decision", "result": "judgment"}, RULING)
         known = prefilled_values(case.get("operative"))
         check(f"without an award, later interest is proposed only if claimed: {claimed}",
@@ -520,7 +520,7 @@ def interest_as_claimed(case):
 
 
 def main():
-    with Platform() as chain:
+    with CourtPlatform() as chain:
         case = Case(chain)
         for part in (service_and_silence, evidence, clerks_work, judges_rulings, recalculation,
                      amendment, judgment, without_records, interest_as_claimed):

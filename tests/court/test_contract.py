@@ -7,7 +7,7 @@ import subprocess
 
 from support import schemas
 from support.consortium import Checks
-from support.court.court_client import BASE, PDF, Platform, suit
+from support.court.court_client import BASE, PDF, CourtPlatform, build_filing
 from support.schemathesis_tool import EXAMPLES, LEFT_OUT, RUN_S, install
 
 DOCUMENT = schemas.api("filing").document
@@ -45,15 +45,16 @@ def made_up(chain, program):
 
 def main():
     program = install()
-    with Platform() as chain:
+    with CourtPlatform() as chain:
         chain.start_all()
-        filer = chain.open_court()
+        filer = chain.start_platform()
         about(filer)
         if program is not None:
             made_up(chain, program)
-        filer = chain.filer()
+        filer = chain.filing_client()
         filer.put(PDF)
-        check("the platform still takes suits", filer.post(suit("Z9"))[0]["result"] == "received")
+        check("the platform still takes suits",
+              filer.post(build_filing("Z9"))[0]["result"] == "received")
         check("it stops when asked", set(chain.stop_all()) == {0})
     check.finish()
 

@@ -8,11 +8,12 @@ import threading
 from base64 import b64encode
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
-from support.case_news import tell
+from support.case_system_events import report_case_event
 from support.consortium import Checks
-from support.court.court_client import COURT, PDF, Platform, document, party, sm3, suit
-from support.court.court_commands import PASSWORD, CaseSystem, Desk
-from support.local_socket import LocalConnection
+from support.court.court_client import (
+    COURT, PDF, CourtPlatform, build_filing, filing_document, filing_party, sm3)
+from support.court.court_commands import PASSWORD, CourtCommands, SandboxCaseSystem
+from support.local_socket import UnixHttpConnection
 from support.waiting import until
 
 check = Checks()
@@ -33,8 +34,8 @@ class Listener(BaseHTTPRequestHandler):
 
 
 def supplement(desk, filer):
-    papers = [document("complaint", PDF)]
-    filer.post(suit("S1", documents=papers))
+    papers = [filing_document("complaint", PDF)]
+    filer.post(build_filing("S1", documents=papers))
     check("staff of another court do not see it", desk.act("other", "show", "S1") == 1
           and not desk.act("other", "list"))
     check("a judge's act is not a clerk's", desk.act("clerk", "refuse", "S1") == 1)
@@ -47,7 +48,7 @@ def supplement(desk, filer):
           and "accept_by" not in asked, asked)
     check("it is not returned before its time", desk.act("clerk", "return", "S1") == 1)
     line = {"reference": "S1-B1", "kind": "supplement", "court": COURT, "about": "S1",
-            "documents": [document("identity", PDF)]}
+            "documents": [filing_document("identity", PDF)]}
     answer = filer.post(line, {**line, "reference": "S1-B2"})
     check("one supplement answers the whole request",
           (answer[0]["status"]["state"], answer[1]["errors"][0]["code"])
@@ -69,7 +70,7 @@ def supplement(desk, filer):
           "asked" not in desk.act("clerk", "show", "S1"))
     filer.put(PDF + b"% licence")
     filer.post({**line, "reference": "S1-B3",
-                "documents": [document("identity", PDF + b"% licence")]})
+                "documents": [filing_document("identity", PDF + b"% licence")]})
     held = desk.act("clerk", "show", "S1")["asked"]
     check("a supplement is held against what was asked", held["says"] == "要求 2 项，已提交 1 项"
           and [item["says"] for item in held["items"]] == ["已提交", "未提交"], held)
@@ -77,7 +78,7 @@ def supplement(desk, filer):
 
 def ask_socket(chain, order):
     """As a program of another version does."""
-    connection = LocalConnection(chain.place / "court.sock")
+    connection = UnixHttpConnection(chain.place / "court.sock")
     connection.request("POST", "/control/court", json.dumps(order))
     answer = json.loads(connection.getresponse().read())
     connection.close()
@@ -87,13 +88,13 @@ def ask_socket(chain, order):
 def ruling(chain, desk, filer):
     path = chain.folder / "ruling.pdf"
     path.write_bytes(PDF + b"ruling")
-    filer.post(suit("J1"))
+    filer.post(build_filing("J1"))
     check("no refusal without a ruling", desk.act("judge", "refuse", "J1") == 1)
     refused = desk.act("judge", "refuse", "J1", "--ruling", path)
     paper = refused["docket"][-1]["files"][0]["sm3"]
     check("a judge refuses with one, which the filer gets", refused["state"] == "refused"
           and paper == sm3(PDF + b"ruling") and filer.get(f"/v1/files/{paper}")[0] == 200, refused)
-    filer.post(suit("J2", subject=["JJ-J2"]))
+    filer.post(build_filing("J2", subject=["JJ-J2"]))
     refused = ask_socket(chain, {"act": "refuse", "reference": "J2", "user": "judge", "password":
                                  PASSWORD.strip(), "ruling": b64encode(PDF).decode()})
     check("the first version's command may still bring it", refused.get("state") == "refused",
@@ -101,8 +102,9 @@ def ruling(chain, desk, filer):
 
 
 def case_number(desk, filer, cases):
-    filer.post(suit("A1", participants=[party("plaintiff", "91379999MA00000016", name="示例银行"),
-                                        party("defendant", "92379999MA00000026")]))
+    filer.post(build_filing("A1", participants=[filing_party("plaintiff", "91379999MA00000016",
+                                                             name="示例银行"),
+                                                filing_party("defendant", "92379999MA00000026")]))
     approved = desk.act("clerk", "accept", "A1")
     check("between the clerk's act and the number it is approved",
           approved["docket"][-1]["code"] == "approved" and "case_number" not in approved)
@@ -129,13 +131,13 @@ def case_number(desk, filer, cases):
     check("the way of the trial, and an entry for the move to concluded",
           last["accepted"]["result"] == "simple" and codes.count("concluded") == 1, last)
     check("the case is there once, although its answer was lost",
-          len([c for c in cases.truth() if c["ref"]]) == 1, cases.truth())
+          len([c for c in cases.stored_cases() if c["ref"]]) == 1, cases.stored_cases())
 
 
 def further_steps(filer, cases):
     """What a case system may tell besides, also wrongly."""
     before = filer.get("/v1/filings/A1")[2]
-    name, day = party("defendant", "")["name"], "2027-03-01"
+    name, day = filing_party("defendant", "")["name"], "2027-03-01"
     him = {"party": 2}
     steps = [
         ("程序转换", {"procedure": "小额诉讼程序"}, {"code": "accepted", "result": "small"}),
@@ -155,9 +157,9 @@ def further_steps(filer, cases):
         ("送达", {"who": "别人"}, {"code": "served", "party": None, "set_aside": ["party"]}),
         ("开庭", {"hearing": "2027-02-30 09:00"}, {"when": None, "set_aside": ["when"]}),
         ("裁判", {"kind": "民事裁定书", "result": "驳回起诉"}, {"code": "dismissed"})]
-    until(lambda: cases.truth()[0]["state"] == "执行结案")
+    until(lambda: cases.stored_cases()[0]["state"] == "执行结案")
     for what, says, _ in steps:
-        tell(cases.port, before["case_number"], what, **says)
+        report_case_event(cases.port, before["case_number"], what, **says)
     told = until(lambda: (d := filer.get("/v1/filings/A1")[2]["docket"])[-1]["code"] == "dismissed"
                  and d[-len(steps):])
     check("every step has its code and members; what is wrong is set aside", told and all(
@@ -179,13 +181,14 @@ def lost_event(chain, desk, cases):
     """The platform is made to believe that it has read the events that are still to come."""
     chain.stop("court")
     chain.databases["court"].sql("UPDATE case_feed SET after_event = 1000000")
-    filer = chain.open_court()
-    filer.post(suit("L1", subject=["JJ-L1"], participants=[
-        party("plaintiff", "91379999MA00000016"), party("defendant", "92379999MA00000034")]))
+    filer = chain.start_platform()
+    filer.post(build_filing("L1", subject=["JJ-L1"], participants=[
+        filing_party("plaintiff", "91379999MA00000016"),
+        filing_party("defendant", "92379999MA00000034")]))
     desk.act("clerk", "accept", "L1")
     status = until(lambda: (s := filer.get("/v1/filings/L1")[2]).get("case_number") and s)
     check("a number whose event was lost is asked for", status and status["state"] == "accepted"
-          and status["case_number"] in {c["number"] for c in cases.truth()},
+          and status["case_number"] in {c["number"] for c in cases.stored_cases()},
           filer.get("/v1/filings/L1")[2])
 
 
@@ -193,11 +196,11 @@ def main():
     layout = int(sys.argv[1]) if len(sys.argv) > 1 else 2
     listener = HTTPServer(("127.0.0.1", 0), Listener)
     threading.Thread(target=listener.serve_forever, daemon=True).start()
-    with Platform(call_back=f"http://127.0.0.1:{listener.server_port}/court-calls") as chain:
-        cases = CaseSystem(chain, layout)
+    with CourtPlatform(call_back=f"http://127.0.0.1:{listener.server_port}/court-calls") as chain:
+        cases = SandboxCaseSystem(chain, layout)
         chain.start_all()
-        filer = chain.open_court()
-        desk = Desk(chain)
+        filer = chain.start_platform()
+        desk = CourtCommands(chain)
         supplement(desk, filer)
         ruling(chain, desk, filer)
         case_number(desk, filer, cases)

@@ -2,14 +2,15 @@
 """The gate: certificates and files of a bank's records, checked against the court's own copy of the
 chain, also while the bank is away; the report that both sides read."""
 from support.consortium import Checks
-from support.court.court_client import PDF, Platform, item, record, suit
+from support.court.court_client import (
+    PDF, CourtPlatform, build_filing, evidence_item, record_contract)
 from support.waiting import until
 
 check = Checks()
 
 
 def results(filer, reference, *items):
-    answer = filer.post(suit(reference, evidence=list(items)))[0]
+    answer = filer.post(build_filing(reference, evidence=list(items)))[0]
     return answer, [e["result"] for e in answer["status"]["evidence"]]
 
 
@@ -19,9 +20,10 @@ def at_the_gate(filer, certificate, original):
     broken = broken if broken != certificate else certificate[:-20] + b"}"
     for content in (certificate, original, altered, broken):
         filer.put(content)
-    answer, found = results(filer, "E1", item(1, original, certificate),
-                            item(2, altered, certificate), item(3, PDF, certificate),
-                            item(4, PDF), item(5, original, broken))
+    answer, found = results(filer, "E1", evidence_item(1, original, certificate),
+                            evidence_item(2, altered, certificate),
+                            evidence_item(3, PDF, certificate),
+                            evidence_item(4, PDF), evidence_item(5, original, broken))
     check("each item has its own result",
           found == ["matches", "differs", "differs", "uncertified", "invalid"], answer)
     check("those that do not verify hinder the acceptance alone", answer["result"] == "received" and
@@ -37,7 +39,7 @@ def at_the_gate(filer, certificate, original):
 
 def while_the_bank_is_away(chain, filer, certificate, original):
     chain.kill("bank")
-    answer, found = results(filer, "E2", item(1, original, certificate))
+    answer, found = results(filer, "E2", evidence_item(1, original, certificate))
     check("evidence is checked while the bank is away", found == ["matches"], answer)
     check("a filing is received, its receipt waits for the log",
           filer.get("/v1/filings/E2/certificate")[0] == 409)
@@ -58,7 +60,7 @@ def while_the_copy_lags(chain, filer):
     certificate = (certificates / f"{original.parent.name}.gzcert").read_bytes()
     filer.put(certificate)
     filer.put(original.read_bytes())
-    answer, found = results(filer, "E3", item(1, original.read_bytes(), certificate))
+    answer, found = results(filer, "E3", evidence_item(1, original.read_bytes(), certificate))
     check("evidence beyond the court's copy waits", found == ["pending"], answer)
     chain.start("court-high")
     status = until(lambda: filer.get("/v1/filings/E3")[2],
@@ -70,10 +72,10 @@ def while_the_copy_lags(chain, filer):
 
 
 def main():
-    with Platform() as chain:
+    with CourtPlatform() as chain:
         chain.start_all()
-        filer = chain.open_court()
-        certificate, original = record(chain)
+        filer = chain.start_platform()
+        certificate, original = record_contract(chain)
         at_the_gate(filer, certificate, original)
         while_the_bank_is_away(chain, filer, certificate, original)
         while_the_copy_lags(chain, filer)

@@ -9,12 +9,14 @@ from datetime import datetime
 from urllib.parse import unquote
 
 from support.consortium import Checks, free_ports
-from support.court.court_client import COURT, ROOT, Platform, item, record, sm3, suit
-from support.court.court_commands import CaseSystem, Desk, configure_case_system, status
-from support.court.court_restore import Pages
-from support.court.party_case import ELEMENTS, KEEPER, PARTICIPANTS, SHOP, day
-from support.documents.small_files import jpeg, pdf
-from support.party import PartyPage
+from support.court.court_client import (
+    COURT, ROOT, CourtPlatform, build_filing, evidence_item, record_contract, sm3)
+from support.court.court_commands import (
+    CourtCommands, SandboxCaseSystem, configure_case_system, filing_status)
+from support.court.court_restore import CourtPageClient
+from support.court.registered_suit import ELEMENTS, KEEPER, PARTICIPANTS, SHOP, date_in_days
+from support.defendant_portal import DefendantPortal
+from support.documents.minimal_files import jpeg, pdf
 from support.waiting import until
 
 RESTRICTED = "不得送达被告/"
@@ -29,19 +31,19 @@ check = Checks()
 
 class Court:
     def __init__(self, chain):
-        self.chain, self.page, self.port = chain, PartyPage(chain), free_ports(1)
-        self.cases = CaseSystem(chain, 1)
+        self.chain, self.page, self.port = chain, DefendantPortal(chain), free_ports(1)
+        self.cases = SandboxCaseSystem(chain, 1)
         configure_case_system(chain, court_step_s=0)
         self.configure()
         chain.start_all()
-        self.filer = chain.open_court()
-        self.desk = Desk(chain)
-        self.desk.add("second", COURT, "clerk")
-        self.desk.add("head", COURT, "supervisor")
-        self.supervisor = Pages(self.port, "head")
+        self.filer = chain.start_platform()
+        self.desk = CourtCommands(chain)
+        self.desk.add_account("second", COURT, "clerk")
+        self.desk.add_account("head", COURT, "supervisor")
+        self.supervisor = CourtPageClient(self.port, "head")
         self.clerk, self.judge, self.second, self.other = (
-            Pages(self.port, name) for name in ("clerk", "judge", "second", "other"))
-        self.certificate, self.contract = record(chain)
+            CourtPageClient(self.port, name) for name in ("clerk", "judge", "second", "other"))
+        self.certificate, self.contract = record_contract(chain)
         self.put(self.certificate)
 
     def configure(self):
@@ -67,7 +69,7 @@ class Court:
         return {"slot": slot, "name": name, "sm3": sm3(self.put(pdf(f"{slot} {name.encode()}")))}
 
     def exhibit(self, number, name, content=None, certificate=None):
-        return {**item(number, self.put(content or jpeg(f"{number}{name}")), certificate),
+        return {**evidence_item(number, self.put(content or jpeg(f"{number}{name}")), certificate),
                 "name": name}
 
     def file(self, line):
@@ -79,7 +81,7 @@ class Court:
 
     def register(self, reference):
         assert self.desk.act("clerk", "accept", reference) != 1
-        return until(lambda: status(self.filer, reference).get("case_number"))
+        return until(lambda: filing_status(self.filer, reference).get("case_number"))
 
     def files(self, reference="S"):
         return until(lambda: self.clerk.call("GET", f"cases/ccb.sd/{reference}/files")[1],
@@ -99,7 +101,7 @@ class Court:
 
     def download(self, scope, *references):
         prepared = self.prepare(scope, *references)[1]
-        answer = self.clerk.exchange("GET", f"downloads/{prepared['id']}")
+        answer = self.clerk.send_request("GET", f"downloads/{prepared['id']}")
         assert prepared["name"] in unquote(answer.headers["Content-Disposition"])
         return f"downloads/{prepared['id']}", zipfile.ZipFile(io.BytesIO(answer.body))
 
@@ -124,10 +126,10 @@ def file_suit(court):
     names = ["借据", "宋海涛身份证", "罗春燕身份证", "模糊的照片", 'a/b:c*?"<>|\\', "长" * 150,
              FORMULA, "催收函.JPEG"]
     evidence = [court.exhibit(number, name) for number, name in enumerate(names, 2)]
-    court.file(suit("S", participants=PARTICIPANTS, elements={**ELEMENTS, "other_claims": FORMULA},
-                    documents=[*documents, court.document("calculation", "费用计算书.pdf")],
-                    evidence=[*evidence,
-                              court.exhibit(1, "借款合同", court.contract, court.certificate)]))
+    court.file(build_filing(
+        "S", participants=PARTICIPANTS, elements={**ELEMENTS, "other_claims": FORMULA},
+        documents=[*documents, court.document("calculation", "费用计算书.pdf")],
+        evidence=[*evidence, court.exhibit(1, "借款合同", court.contract, court.certificate)]))
     assert court.desk.act("clerk", "supplement", "S", "--reason", "evidence_unreadable") != 1
     court.file_later("S-1", "supplement", evidence=[court.exhibit(5, "照片")],
                      documents=[court.document("interest_table", "新利息计算表.pdf")])
@@ -148,7 +150,7 @@ def check_first_items(court):
     check("five are restricted, and all are manual",
           [i["number"] for i in listed["items"] if i["is_restricted"]] == [6, 10, 11, 17, 19]
           and {i["state"] for i in listed["items"]} == {"manual"}, listed)
-    check("the clerk has the task, and the judge has none", listed["import_by"] > day(0)
+    check("the clerk has the task, and the judge has none", listed["import_by"] > date_in_days(0)
           and court.tasks(court.clerk) == {"S": listed["import_by"]}
           and not court.tasks(court.judge))
     overdue = court.overdue_imports()
@@ -158,9 +160,10 @@ def check_first_items(court):
     court.chain.databases["court"].sql(f"UPDATE file_item SET manual_ms = manual_ms - {YEAR_MS}")
     check("a supervisor sees it once it is overdue",
           not overdue and court.overdue_imports() == ["S"], overdue)
-    court.desk.add("neighbour", "鲁9903", "supervisor")
+    court.desk.add_account("neighbour", "鲁9903", "supervisor")
     check("but not the supervisor of another court",
-          Pages(court.port, "neighbour").call("GET", "late?kind=unimported")[1]["total"] == 0)
+          CourtPageClient(court.port,
+                          "neighbour").call("GET", "late?kind=unimported")[1]["total"] == 0)
     return listed["items"]
 
 
@@ -188,8 +191,8 @@ def check_zip(court, items):
 
 
 def check_defendants_papers(court, number):
-    court.post(court.clerk, "docket", {"code": "served", "on": day(0), "party": 2})
-    keeper = court.page.visitor(number, KEEPER, [SHOP])
+    court.post(court.clerk, "docket", {"code": "served", "on": date_in_days(0), "party": 2})
+    keeper = court.page.sign_in_defendant(number, KEEPER, [SHOP])
     answer = keeper.submit("answer", answer={"remarks": "已还两万元"})[1]["number"]
     offer = keeper.submit("propose", months=12, monthly="20,000")[1]["number"]
     check("a paper that is only received is no item", not court.items_from(20))
@@ -236,7 +239,7 @@ def check_later_items(court):
     ruling.write_bytes(pdf("freeze"))
     court.desk.act("judge", "grant", "S-3", "--ruling", ruling)
     for text in "协助冻结通知书", "举证通知书":
-        court.post(court.clerk, "docket", {"code": "notice", "on": day(0), "text": text},
+        court.post(court.clerk, "docket", {"code": "notice", "on": date_in_days(0), "text": text},
                    pdf(str(text.encode())))
     check("later papers are appended, and all of a preservation are restricted",
           court.items_from(22) == [
@@ -245,21 +248,22 @@ def check_later_items(court):
               ("026_保全申请.pdf", True), ("027_收件回执（财产保全）.pdf", True),
               ("028_裁定书.pdf", True), ("029_协助冻结通知书.pdf", True),
               ("030_举证通知书.pdf", False)], court.items_from(22))
-    court.post(court.judge, "docket", {"code": "decision", "on": day(0), "result": "ruling"},
-               pdf("a ruling of another case"))
+    court.post(court.judge, "docket", {"code": "decision", "on": date_in_days(0),
+                                       "result": "ruling"}, pdf("a ruling of another case"))
     check("a judge's upload is appended", court.items_from(31) == [("031_民事裁定书.pdf", False)])
-    place = len(status(court.filer, "S")["docket"])
+    place = len(filing_status(court.filer, "S")["docket"])
     court.post(court.judge, "docket", {"code": "struck", "entry": place, "text": "传错了"})
     check("a struck paper keeps its number, and is not downloaded",
           court.files()["items"][30]["is_struck"]
           and not any("031_" in name for name in court.download("all", "S")[1].namelist()))
     check("the case system's own notice is no item", len(court.files()["items"]) == 31 and any(
-        e["by"] == "case_system" and "files" in e for e in status(court.filer, "S")["docket"]))
+        e["by"] == "case_system" and "files" in e
+        for e in filing_status(court.filer, "S")["docket"]))
 
 
 def check_changed_marks(court, number):
     """The clerk imports an exhibit and the plaintiff's opinion on it, and then withholds it."""
-    keeper = court.page.visitor(number, KEEPER, [SHOP])
+    keeper = court.page.sign_in_defendant(number, KEEPER, [SHOP])
     exhibit = keeper.submit("hand_in", jpeg("receipt"), name="收条", text="已还款")[1]["number"]
     court.post(court.clerk, "defendants/2", {"act": "forward", "paper": exhibit})
     stances = dict.fromkeys(("authenticity", "legality", "relevance"), "admitted")
@@ -280,15 +284,16 @@ def check_changed_marks(court, number):
         (court.other, first), (court.clerk, first), (court.clerk, first), (court.clerk, first + 1))]
     check("he confirms each once, which ends the task", tries == [404, 200, 409, 200]
           and not court.tasks(court.clerk, MARK_TASK), tries)
-    court.post(court.clerk, "docket", {"code": "notice", "on": day(0), "text": "被告的和解方案"},
-               pdf("offer"))
-    court.post(court.clerk, "docket", {"code": "served", "on": day(0), "party": 3}, pdf("proof"))
+    court.post(court.clerk, "docket",
+               {"code": "notice", "on": date_in_days(0), "text": "被告的和解方案"}, pdf("offer"))
+    court.post(court.clerk, "docket", {"code": "served", "on": date_in_days(0), "party": 3},
+               pdf("proof"))
     check("an offer and a proof of service that staff upload are restricted",
           [mark for _, mark in court.items_from(first + 3)] == [True, True])
 
 
 def check_two_papers_in_a_slot(court):
-    court.file(suit("U", documents=[
+    court.file(build_filing("U", documents=[
         court.document("complaint", "起诉状"), court.document("calculation", "本息"),
         court.document("calculation", "费用")]))
     assert court.desk.act("clerk", "supplement", "U", "--reason", "evidence_unreadable") != 1
@@ -303,7 +308,7 @@ def check_two_papers_in_a_slot(court):
 
 
 def check_many_cases(court, number):
-    court.file(suit("T", documents=[court.document("complaint", "起诉状")]))
+    court.file(build_filing("T", documents=[court.document("complaint", "起诉状")]))
     second = court.register("T")
     court.files("T")
     for table in "file_item", "file_list":
@@ -339,14 +344,14 @@ def check_new_report(court):
                      evidence=[court.exhibit(11, "合同", original.read_bytes(), certificate)])
     before = court.files()["items"]
     chain.start("court-high")
-    until(lambda: status(court.filer, "S-4")["evidence"][0]["result"] != "pending")
+    until(lambda: filing_status(court.filer, "S-4")["evidence"][0]["result"] != "pending")
     [report] = court.files()["items"][len(before):]
     check("a pending result that is resolved adds a new report",
           report["slot"] == before[-1]["slot"] == "report" and report["sm3"] != before[-1]["sm3"])
 
 
 def main():
-    with Platform() as chain:
+    with CourtPlatform() as chain:
         court = Court(chain)
         number = file_suit(court)
         path = check_zip(court, check_first_items(court))

@@ -7,7 +7,8 @@ import time
 
 from support.consortium import Checks
 from support.court.court_client import (
-    COURT, PDF, Filer, Key, Platform, document, ndjson, party, signed, sm3, suit)
+    COURT, PDF, CourtPlatform, FilingClient, SigningKey, build_filing, filing_document,
+    filing_party, ndjson, signed_headers, sm3)
 from support.waiting import until
 
 check = Checks()
@@ -19,7 +20,7 @@ def codes(result):
 
 def lines_by_themselves(filer):
     twice = b'{"reference":"L2","reference":"L2"}'
-    results = filer.post(suit("L1"), twice, b"", b'{"reference":"L3"', suit("L4"))
+    results = filer.post(build_filing("L1"), twice, b"", b'{"reference":"L3"', build_filing("L4"))
     check("a result for each line, bad ones do not sink the others",
           [r["result"] for r in results] == ["received", *["defects"] * 3, "received"], results)
     check("what is no JSON object is the whole line's defect",
@@ -30,8 +31,8 @@ def lines_by_themselves(filer):
 
 
 def repeats(filer):
-    first = filer.post(suit("R1"))[0]
-    again = filer.post(suit("R1"), suit("R1", amount="1.00"), suit("R1"))
+    first = filer.post(build_filing("R1"))[0]
+    again = filer.post(build_filing("R1"), build_filing("R1", amount="1.00"), build_filing("R1"))
     check("the same bytes are repeated, others conflict, as often as one likes",
           [r["result"] for r in again] == ["repeated", "conflict", "repeated"])
     check("each with the status of what is held",
@@ -42,11 +43,11 @@ def repeats(filer):
 
 
 def all_defects(filer):
-    wrong = suit("D1", court="鲁0000", cause="没有的案由", amount="1,000", more=1, batch=None,
-                 elements={"nothing": "x", "Principal": "1"}, documents=[document("identity", PDF)],
-                 evidence=[{"number": 1, "name": "合同", "source": "本行", "sm3": sm3(b"absent")},
-                           {"number": 1, "name": "", "source": "本行", "proves": "借款",
-                            "sm3": sm3(PDF)}])
+    wrong = build_filing(
+        "D1", court="鲁0000", cause="没有的案由", amount="1,000", more=1, batch=None,
+        elements={"nothing": "x", "Principal": "1"}, documents=[filing_document("identity", PDF)],
+        evidence=[{"number": 1, "name": "合同", "source": "本行", "sm3": sm3(b"absent")},
+                  {"number": 1, "name": "", "source": "本行", "proves": "借款", "sm3": sm3(PDF)}])
     result = filer.post(wrong)[0]
     expected = {("/more", "unknown_member"), ("/batch", "type"), ("/amount", "format"),
                 ("/elements/Principal", "format"), ("/evidence/0/proves", "required"),
@@ -56,9 +57,9 @@ def all_defects(filer):
     found = {(pointer, code) for pointer, code, _ in codes(result)}
     check("all defects at once", result["result"] == "defects" and found == expected,
           found ^ expected)
-    check("the reference stays free", filer.post(suit("D1"))[0]["result"] == "received")
-    late = filer.post(suit("D2", documents=[document("complaint", PDF)],
-                           elements={"nothing": "x"}))[0]
+    check("the reference stays free", filer.post(build_filing("D1"))[0]["result"] == "received")
+    late = filer.post(build_filing("D2", documents=[filing_document("complaint", PDF)],
+                                   elements={"nothing": "x"}))[0]
     check("what only hinders the acceptance is received, and told", late["result"] == "received" and
           {(c, h) for _, c, h in codes(late)} ==
           {("slot_missing", "acceptance"), ("element_unknown", "acceptance")}, late)
@@ -66,7 +67,7 @@ def all_defects(filer):
 
 def dry_run(filer):
     supplement = {"reference": "C1-B1", "kind": "supplement", "court": COURT, "about": "C1"}
-    ready, early = filer.check(suit("C1"), supplement)
+    ready, early = filer.check(build_filing("C1"), supplement)
     check("a dry run says ready, with the court's fee",
           (ready["result"], ready["fee"]) == ("ready", {"amount": "9109.79"}), ready)
     check("and what a supplement would meet", codes(early) == [("/about", "not_asked", "receipt")],
@@ -76,17 +77,17 @@ def dry_run(filer):
 
 def suit_twice(filer, other):
     other.put(PDF)
-    filer.post(suit("T1"))
+    filer.post(build_filing("T1"))
     same = {"subject": ["JJ-9", "JJ-T1"]}
-    again = filer.post(suit("T2", **same))[0]
+    again = filer.post(build_filing("T2", **same))[0]
     check("a suit about the same is stopped", codes(again) == [("/subject", "duplicate_suit",
                                                                 "receipt")], again)
-    check("whoever files it", other.post(suit("T2", **same))[0]["result"] == "defects")
-    check("but for a reason that a person gives",
-          filer.post(suit("T3", earlier_suit="前案遗漏保证人", **same))[0]["result"] == "received")
-    check("another defendant is another suit", filer.post(suit(
-        "T4", participants=[party("plaintiff", "91379999MA00000016"),
-                            party("defendant", "92379999MA00000099")], **same))[0]["result"]
+    check("whoever files it", other.post(build_filing("T2", **same))[0]["result"] == "defects")
+    check("but for a reason that a person gives", filer.post(
+        build_filing("T3", earlier_suit="前案遗漏保证人", **same))[0]["result"] == "received")
+    check("another defendant is another suit", filer.post(build_filing(
+        "T4", participants=[filing_party("plaintiff", "91379999MA00000016"),
+                            filing_party("defendant", "92379999MA00000099")], **same))[0]["result"]
           == "received")
 
 
@@ -106,11 +107,12 @@ def files(filer, other):
     check("to nobody else", other.get(f"/v1/files/{sm3(content)}")[0] == 404)
     wrong = filer.put(b"%PDF-other", digest=sm3(b"something else"))
     check("with another SM3 all is dropped", (wrong[0], wrong[2]["code"]) == (409, "file_digest"))
-    line = ndjson(suit("F1"))[:-1]
+    line = ndjson(build_filing("F1"))[:-1]
     filer.post(line)
     check("a line is handed out by its SM3", filer.get(f"/v1/files/{sm3(line)}")[2] == line)
     filer.put(b"plain text")
-    result = filer.post(suit("F2", documents=[document("complaint", b"plain text")]))[0]
+    result = filer.post(build_filing("F2",
+                                     documents=[filing_document("complaint", b"plain text")]))[0]
     check("a format is judged by the content", ("/documents/0/sm3", "file_format", "receipt")
           in codes(result), result)
 
@@ -124,7 +126,7 @@ def listing(filer, other):
         seen += [f["reference"] for f in page["filings"]]
         after = f"&after={page['next']}"
     check("the list has each filing once", len(seen) == len(set(seen)) > 8, seen)
-    filer.post(suit("N1"))
+    filer.post(build_filing("N1"))
     page = filer.get(f"/v1/filings?{after[1:]}")[2]
     check("and goes on with what is new", [f["reference"] for f in page["filings"]] == ["N1"])
     check("of the filer alone", not other.get("/v1/filings")[2]["filings"])
@@ -133,7 +135,7 @@ def listing(filer, other):
 
 
 def receipt(chain, filer):
-    line = ndjson(suit("Q1"))[:-1]
+    line = ndjson(build_filing("Q1"))[:-1]
     status = filer.post(line)[0]["status"]
     text = status["receipt"].split("\n")
     check("the receipt names chain, court, filer, reference and line", text[:7] == [
@@ -142,7 +144,7 @@ def receipt(chain, filer):
     answer = until(lambda: filer.get("/v1/filings/Q1/certificate"), lambda got: got[0] != 409)
     (chain.folder / "receipt.txt").write_text(status["receipt"], encoding="utf-8")
     certificate = chain.folder / "receipt.gzcert"
-    filer.connection.request("GET", "/v1/filings/Q1/certificate", headers=signed(
+    filer.connection.request("GET", "/v1/filings/Q1/certificate", headers=signed_headers(
         filer.key, "GET", "/v1/filings/Q1/certificate"))
     certificate.write_bytes(filer.connection.getresponse().read())
     exit_status, report = chain.verify(certificate, chain.folder / "receipt.txt")
@@ -171,11 +173,11 @@ def rules_of_a_signature(chain, filer):
     check("the body last", refused("POST", body=b"{}\n", kind=kind, digest=b"other")
           == "content_digest")
     chain.kill("court")
-    expired = Filer(chain.court_port, Key(chain.folder / "expired.pem", "expired.sd"))
+    expired = FilingClient(chain.court_port, SigningKey(chain.folder / "expired.pem", "expired.sd"))
     with open(chain.place / "platform.yaml", "a", encoding="utf-8") as config:
         config.write(f"  - key: {expired.key.vkey}\n    first_day: 2020-01-01\n"
                      "    last_day: 2020-12-31\n")
-    chain.open_court()
+    chain.start_platform()
     filer.connection.close()
     check("a nonce once, across restarts", refused(**once) == "nonce_reused")
     told, stale, stranger = (expired.ask("GET", "/v1/filings", **changes)[2] | {"request_id": ""}
@@ -194,9 +196,9 @@ def limits(filer):
 
 
 def main():
-    with Platform() as chain:
+    with CourtPlatform() as chain:
         chain.start_all()
-        filer, other = chain.open_court(), chain.filer(1)
+        filer, other = chain.start_platform(), chain.filing_client(1)
         lines_by_themselves(filer)
         repeats(filer)
         all_defects(filer)
@@ -206,7 +208,7 @@ def main():
         receipt(chain, filer)
         limits(filer)
         rules_of_a_signature(chain, filer)
-        listing(filer, chain.filer(1))
+        listing(filer, chain.filing_client(1))
         alarms = chain.complaints("court")
         check("the platform has nothing to complain of", not alarms, alarms[:3])
         check("it stops when asked", set(chain.stop_all()) == {0})

@@ -7,7 +7,7 @@ import threading
 import time
 
 from support.consortium import Checks
-from support.court.court_client import PDF, Platform, suit
+from support.court.court_client import PDF, CourtPlatform, build_filing
 from support.waiting import until
 
 ROUNDS, EACH_ROUND, CALLERS, SEED = 4, 5, 3, 7
@@ -19,10 +19,10 @@ def hand_in(chain, name, received, end):
     number = 0
     while not end.is_set():
         try:
-            filer = chain.filer()
+            filer = chain.filing_client()
             filer.put(PDF)
             while not end.is_set():
-                line = suit(f"{name}-{number}")
+                line = build_filing(f"{name}-{number}")
                 result = filer.post(line)
                 if isinstance(result, list) and result[0]["result"] in ("received", "repeated"):
                     received[line["reference"]] = result[0]["status"]["receipt"]
@@ -38,9 +38,9 @@ def wait_for_more(received):
 
 def main():
     rng = random.Random(SEED)
-    with Platform() as chain:
+    with CourtPlatform() as chain:
         chain.start_all()
-        chain.open_court()
+        chain.start_platform()
         received, end = {}, threading.Event()
         callers = [threading.Thread(target=hand_in, args=(chain, f"K{n}", received, end),
                                     daemon=True) for n in range(CALLERS)]
@@ -50,12 +50,12 @@ def main():
             wait_for_more(received)
             time.sleep(rng.random())  # The kill hits a filing at a random point.
             chain.kill("court")
-            chain.open_court()
+            chain.start_platform()
         wait_for_more(received)
         end.set()
         for caller in callers:
             caller.join()
-        filer, held, after = chain.filer(), {}, ""
+        filer, held, after = chain.filing_client(), {}, ""
         while (page := filer.get(f"/v1/filings?limit=1000{after}")[2])["filings"]:
             held |= {f["reference"]: f["receipt"] for f in page["filings"]}
             after = f"&after={page['next']}"

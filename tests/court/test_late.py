@@ -8,12 +8,12 @@ import json
 import subprocess
 import time
 
-from support.bank.case_commands import Desk
+from support.bank.case_commands import CaseCommands
 from support.consortium import Checks, count, run
-from support.court.court_client import PDF, Platform, sm3, suit
-from support.court.court_commands import Desk as CourtDesk
-from support.court.court_commands import join_court
-from support.court.court_restore import Pages
+from support.court.court_client import PDF, CourtPlatform, build_filing, sm3
+from support.court.court_commands import CourtCommands
+from support.court.court_commands import connect_bank_to_platform
+from support.court.court_restore import CourtPageClient
 from support.page_client import PageClient
 from support.waiting import until
 
@@ -130,8 +130,8 @@ def other_records(filer, line):
     lists = [records[1:], [records[1], *records[1:]], [foreign, *records[1:]], [*records, foreign],
              [sm3(broken), *records[1:]]]
     items = [bare, *({**paper, "records": r} for r in lists)]
-    answer = filer.post(suit("L1", evidence=[{**e, "number": i + 1}
-                                             for i, e in enumerate(items)]))[0]
+    answer = filer.post(build_filing("L1", evidence=[{**e, "number": i + 1}
+                                                     for i, e in enumerate(items)]))[0]
     found = answer["status"]["evidence"]
     check("none, one less, one twice, another, one more: the basis is not checked",
           [e["fixing"]["short"] for e in found[:5]] == ["原始记录未核对"] * 5, found)
@@ -142,7 +142,7 @@ def other_records(filer, line):
           "存证后均未改动" not in report_of(filer, answer["status"]))
     wrong = [{**paper, "number": 1, "records": []},
              {**paper, "number": 2, "records": [records[0], "x", "0" * 64]}]
-    errors = filer.check(suit("L2", evidence=wrong))[0]["errors"]
+    errors = filer.check(build_filing("L2", evidence=wrong))[0]["errors"]
     check("each defect of a list is named", {(e["pointer"], e["code"]) for e in errors} == {
         ("/evidence/0/records", "format"), ("/evidence/1/records/1", "format"),
         ("/evidence/1/records/2", "file_missing")}, errors)
@@ -158,7 +158,7 @@ def other_files(chain, filer, line, status):
     filer.put(path.read_bytes())
     filer.put(altered)
     bare = {**contract, "number": 1, "certificate": sm3(path.read_bytes())}
-    silent = filer.post(suit("L3", evidence=[bare]))[0]["status"]
+    silent = filer.post(build_filing("L3", evidence=[bare]))[0]["status"]
     report = report_of(filer, silent)
     check("never says 「一致」: alone, where the certificate withholds the day",
           "结论：一致；发生时间未载明" in report and "当日存证" not in report
@@ -166,7 +166,7 @@ def other_files(chain, filer, line, status):
     uncertified = {k: v for k, v in contract.items() if k != "certificate"}
     for reference, item, says in (("L4", uncertified, "未附证书"),
                                   ("L5", {**contract, "sm3": sm3(altered)}, "存证的是另一份文件")):
-        report = report_of(filer, filer.post(suit(reference, evidence=[item]))[0]["status"])
+        report = report_of(filer, filer.post(build_filing(reference, evidence=[item]))[0]["status"])
         check("never says 「存证后均未改动」: an item without a certificate, an altered one",
               says in report and "存证后均未改动" not in report and "不晚于" not in report,
               report)
@@ -198,7 +198,7 @@ def smaller_copy(desk, filer, court, scans):
     pictures = subprocess.run(["pdfimages", "-list", "-"], input=pdf, capture_output=True,
                               check=True).stdout
     check("it has each page", pictures.count(b"jpeg") == 2, pictures)
-    court.add("second", line["court"], "clerk")
+    court.add_account("second", line["court"], "clerk")
     checks = court.act("second", "show", reference)["checks"]
     check("the complaint is still compared with the contract's own record",
           any(c["result"] == "matches" and c["at"] == "/elements/contract_number" for c in checks),
@@ -248,9 +248,9 @@ def looked_up(chain, port, certificate):
 
 
 def main():
-    with Platform() as chain:
-        desk = Desk(chain)
-        port = join_court(chain, desk)
+    with CourtPlatform() as chain:
+        desk = CaseCommands(chain)
+        port = connect_bank_to_platform(chain, desk)
         scans = LargeScans(chain.submit)
         chain.submit = scans.submit
         desk.set_up()
@@ -260,13 +260,13 @@ def main():
         repay_often(chain, contract)
         time.sleep(2)  # checkpoints have whole seconds, and the drafts' has to be a later one
         reference = desk.ask("yu", "draft", contract)[1]["drafts"][0]["reference"]
-        filer = chain.open_court()
+        filer = chain.start_platform()
         status, line = file_suit(desk, filer, reference)
         what_is_disclosed(filer, line)
         what_is_said(filer, status, line)
         other_records(filer, line)
-        court = CourtDesk(chain, line["court"])
-        hints_follow(court, filer, Pages(port, "clerk"), line)
+        court = CourtCommands(chain, line["court"])
+        hints_follow(court, filer, CourtPageClient(port, "clerk"), line)
         smaller_copy(desk, filer, court, scans)
         no_copy(desk, filer, scans.contracts[1])
         looked_up(chain, port, other_files(chain, filer, line, status))

@@ -5,20 +5,22 @@ import json
 import subprocess
 from datetime import datetime, timedelta, timezone
 
-from support.case_news import tell
+from support.case_system_events import report_case_event
 from support.consortium import Checks
-from support.court.court_client import COURT, PDF, ROOT, Platform, document, party, sm3, suit
-from support.court.court_commands import RULING, CaseSystem, Desk, configure_case_system, status
+from support.court.court_client import (
+    COURT, PDF, ROOT, CourtPlatform, build_filing, filing_document, filing_party, sm3)
+from support.court.court_commands import (
+    RULING, CourtCommands, SandboxCaseSystem, configure_case_system, filing_status)
 from support.waiting import until
 
 check = Checks()
 SLOTS = {"amendment": "amendment_request", "evidence": "evidence_list", "appeal": "appeal_petition",
          "preservation": "preservation_request", "enforcement": "enforcement_request"}
 FATES = ["life", "accept", "conclude", "fee_unpaid", "unknown"]
-BANK = party("plaintiff", "91379999MA00000016", name="示例银行")
-SHOP = party("defendant", "92379999MA00000026", name="恒润五金店")
-SURETY = party("defendant", "92379999MA00000034", name="晨露花店")
-HEIR = party("defendant", "92379999MA00000042", name="双桥餐饮店")
+BANK = filing_party("plaintiff", "91379999MA00000016", name="示例银行")
+SHOP = filing_party("defendant", "92379999MA00000026", name="恒润五金店")
+SURETY = filing_party("defendant", "92379999MA00000034", name="晨露花店")
+HEIR = filing_party("defendant", "92379999MA00000042", name="双桥餐饮店")
 THINGS = [{"number": 1, "name": "尾号 1234 的账户", "kind": "deposit"},
           {"number": 2, "name": "一辆货车", "kind": "movable", "is_renewal": False}]
 
@@ -37,12 +39,12 @@ class Case:
 
     def __init__(self, filer, desk, reference, *defendants):
         self.filer, self.desk, self.reference, self.count = filer, desk, reference, 0
-        filer.post(suit(reference, participants=[BANK, *defendants], evidence=[item(1)]))
+        filer.post(build_filing(reference, participants=[BANK, *defendants], evidence=[item(1)]))
         desk.act("clerk", "accept", reference)
         self.number = until(lambda: self.status().get("case_number"))
 
     def status(self):
-        return status(self.filer, self.reference)
+        return filing_status(self.filer, self.reference)
 
     def codes(self, *wanted):
         return [(e["code"], e.get("party")) for e in self.status()["docket"] if e["code"] in wanted]
@@ -70,7 +72,7 @@ class Case:
     def ask(self, kind, **members):
         """The status of a later filing, or the codes of its defects."""
         result = self.filer.post({**self.line(), "kind": kind,
-                                  "documents": [document(SLOTS[kind], PDF)], **members})[0]
+                                  "documents": [filing_document(SLOTS[kind], PDF)], **members})[0]
         return result.get("status") or [e["code"] for e in result["errors"]]
 
 
@@ -116,7 +118,7 @@ def before_the_decision(case, ruling):
     case.desk.act("judge", "grant", amended["reference"], "--ruling", ruling,
                   "--text", "追加双桥餐饮店")
     check("the ruling does not name who is joined",
-          status(case.filer, amended["reference"])["docket"][-1]["text"] == "追加被告三")
+          filing_status(case.filer, amended["reference"])["docket"][-1]["text"] == "追加被告三")
     check("granted, it shifts nobody's place", len(case.status()["evidence"]) == 3
           and case.codes("joined", "dropped") == [("dropped", 3), ("joined", 4)], case.status())
     refused = case.ask("amendment", amount="1.00")
@@ -127,10 +129,10 @@ def before_the_decision(case, ruling):
 
 
 def of_another_filer(chain, case):
-    stranger, before = chain.filer(1), case.status()
+    stranger, before = chain.filing_client(1), case.status()
     stranger.put(PDF)
     result = stranger.post({**case.line(), "kind": "evidence", "evidence": [item(9)],
-                            "documents": [document(SLOTS["evidence"], PDF)]})[0]
+                            "documents": [filing_document(SLOTS["evidence"], PDF)]})[0]
     check("nobody files into another's suit", case.status() == before
           and [e["code"] for e in result["errors"]] == ["about_unknown"], result)
 
@@ -146,11 +148,11 @@ def preserved(case, cases, ruling):
     check("the other thing is still to be frozen", [(t.get("until"), t["is_open"]) for t in
           case.page()["requests"][0]["things"]] == [(end, False), (None, True)])
     renewal = case.ask("preservation", amount="1.00", things=[{**THINGS[0], "is_renewal": True}])
-    tell(cases.port, case.number, "保全", on=day(-2), thing=1, kind="存款", until=end)
-    tell(cases.port, case.number, "保全", thing=7, kind="存款", until=end)
+    report_case_event(cases.port, case.number, "保全", on=day(-2), thing=1, kind="存款", until=end)
+    report_case_event(cases.port, case.number, "保全", thing=7, kind="存款", until=end)
     until(lambda: case.status()["docket"][-1].get("set_aside"))
     check("neither the first freeze, told late, nor that of an unknown thing grants a renewal",
-          status(case.filer, renewal["reference"])["state"] == "received")
+          filing_status(case.filer, renewal["reference"])["state"] == "received")
     case.desk.act("judge", "refuse", renewal["reference"], "--ruling", ruling)
 
 
@@ -164,8 +166,8 @@ def entered(case, cases):
     on = day(0)
     case.enter("clerk", "served", "--on", on, "--text", "恒润五金店签收", party=2)
     check("an entry names nobody", case.status()["docket"][-1]["text"] == "被告一签收")
-    tell(cases.port, case.number, "送达", on=on, who="恒润五金店")
-    tell(cases.port, case.number, "送达", on=on, who="双桥餐饮店")
+    report_case_event(cases.port, case.number, "送达", on=on, who="恒润五金店")
+    report_case_event(cases.port, case.number, "送达", on=on, who="双桥餐饮店")
     until(lambda: ("served", 4) in case.codes("served"))
     check("told before or after, a step stands once",
           not case.enter("clerk", "served", "--on", on, party=4)
@@ -184,7 +186,7 @@ def entered(case, cases):
 
 def dismissed_by_mistake(case, ruling):
     def again():
-        line = suit("L2", subject=[f"JJ-{case.reference}"], participants=[BANK, SHOP])
+        line = build_filing("L2", subject=[f"JJ-{case.reference}"], participants=[BANK, SHOP])
         return [e["code"] for e in case.filer.check(line)[0].get("errors", [])]
 
     case.enter("judge", "dismissed", "--file", ruling)
@@ -244,14 +246,15 @@ def after_the_judgment(chain, case, ruling):
 
 def played(filer):
     """The suits that main() has handed in with their fates."""
-    ended = until(lambda: (s := status(filer, "life"))["docket"][-1]["code"] == "enforcement_ended"
-                  and s)
+    ended = until(lambda: (
+        s := filing_status(filer, "life"))["docket"][-1]["code"] == "enforcement_ended" and s)
     check("a sandbox plays a whole life, for each party", ended["state"] == "concluded"
           and [e["party"] for e in ended["docket"] if e["code"] == "final_served"] == [1, 2]
           and ended["fee"]["paid"] == ended["fee"]["amount"] and ended["case_number"], ended)
-    check("and shorter fates, but no other", [status(filer, fate)["state"] for fate in FATES[1:]]
+    check("and shorter fates, but no other",
+          [filing_status(filer, fate)["state"] for fate in FATES[1:]]
           == ["accepted", "concluded", "deemed_withdrawn", "received"])
-    accepted = status(filer, "accept")
+    accepted = filing_status(filer, "accept")
     [notice] = accepted["docket"][-1]["files"]
     text = subprocess.run(["pdftotext", "-", "-"], capture_output=True, check=True,
                           input=filer.get(f"/v1/files/{notice['sm3']}")[2]).stdout.decode()
@@ -260,15 +263,15 @@ def played(filer):
 
 
 def main():
-    with Platform() as chain:
-        cases = CaseSystem(chain, 2)
+    with CourtPlatform() as chain:
+        cases = SandboxCaseSystem(chain, 2)
         configure_case_system(chain, court_step_s=0)
         older_rules(chain)
         chain.start_all()
-        filer, desk = chain.open_court(), Desk(chain)
+        filer, desk = chain.start_platform(), CourtCommands(chain)
         ruling = chain.folder / "ruling.pdf"
         ruling.write_bytes(RULING)
-        filer.post(*(suit(fate, batch=f"sandbox:{fate}") for fate in FATES))
+        filer.post(*(build_filing(fate, batch=f"sandbox:{fate}") for fate in FATES))
         case = Case(filer, desk, "L1", SHOP, SURETY)
         before_the_decision(case, ruling)
         of_another_filer(chain, case)

@@ -7,19 +7,20 @@ import sys
 import time
 import urllib.request
 
-from support.case_news import answer, tell
+from support.case_system_events import decide_motion, report_case_event
 from support.consortium import Checks
-from support.court.court_client import COURT, PDF, Platform, document, party, sm3, suit
-from support.court.court_commands import CaseSystem, Desk
+from support.court.court_client import (
+    COURT, PDF, CourtPlatform, build_filing, filing_document, filing_party, sm3)
+from support.court.court_commands import CourtCommands, SandboxCaseSystem
 from support.waiting import until
 
 check = Checks()
 SLOTS = {"amendment": "amendment_request", "evidence": "evidence_list",
          "withdrawal": "withdrawal_request", "preservation": "preservation_request",
          "appeal": "appeal_petition", "enforcement": "enforcement_request"}
-PARTIES = [party("plaintiff", "91379999MA00000016", name="示例银行"),
-           party("defendant", "92379999MA00000026")]
-HEIR = party("defendant", "92379999MA00000034", name="示例工场")
+PARTIES = [filing_party("plaintiff", "91379999MA00000016", name="示例银行"),
+           filing_party("defendant", "92379999MA00000026")]
+HEIR = filing_party("defendant", "92379999MA00000034", name="示例工场")
 THINGS = [{"number": 1, "name": "账户", "kind": "deposit"},
           {"number": 2, "name": "厂房", "kind": "other"}]
 EARLY_NAME = "早到的被告"
@@ -28,10 +29,10 @@ JUDGMENT = {"kind": "民事判决书", "result": "支持原告全部诉讼请求
 
 class LaterFilingSetup:
     def __init__(self, chain, layout):
-        self.chain, self.cases = chain, CaseSystem(chain, layout)
+        self.chain, self.cases = chain, SandboxCaseSystem(chain, layout)
         self.behave()
         chain.start_all()
-        self.filer, self.desk = chain.open_court(), Desk(chain)
+        self.filer, self.desk = chain.start_platform(), CourtCommands(chain)
         self.ruling = chain.folder / "ruling.pdf"
         self.ruling.write_bytes(PDF)
 
@@ -64,16 +65,16 @@ class LaterFilingSetup:
     def ask(self, about, kind, name="", **members):
         reference = f"{about}-{name or kind}"
         result = self.filer.post({"reference": reference, "kind": kind, "court": COURT,
-                                  "about": about, "documents": [document(SLOTS[kind], PDF)],
+                                  "about": about, "documents": [filing_document(SLOTS[kind], PDF)],
                                   **members})[0]
         assert result["result"] == "received", result
         return reference
 
     def tell(self, reference, what, **says):
-        tell(self.cases.port, self.number(reference), what, **says)
+        report_case_event(self.cases.port, self.number(reference), what, **says)
 
     def answer(self, reference, kind, **more):
-        answer(self.cases.port, self.number(reference), kind, **more)
+        decide_motion(self.cases.port, self.number(reference), kind, **more)
 
     def has_come(self, reference, kind):
         number = self.number(reference)
@@ -86,12 +87,12 @@ def before_the_number(w):
     w.behave({"do": "late", "at": "feed 立案", "times": 1, "seconds": 2},
              {"do": "drop_answer", "at": "POST /ajgl/api/sqjs", "times": 1},
              {"do": "drop_answer", "at": "POST /ajgl/openapi/v2/applications", "times": 1})
-    w.filer.post(*(suit(r, participants=PARTIES) for r in ("S1", "S2", "S3", "S4")))
+    w.filer.post(*(build_filing(r, participants=PARTIES) for r in ("S1", "S2", "S3", "S4")))
     w.ask("S2", "preservation", amount="1000.00", things=THINGS)
     w.desk.act("clerk", "accept", "S1")
-    case = until(lambda: [c for c in w.cases.truth() if c["number"]])[0]
-    tell(w.cases.port, case["number"], "答辩", who=EARLY_NAME)
-    tell(w.cases.port, case["number"], "缴费")
+    case = until(lambda: [c for c in w.cases.stored_cases() if c["number"]])[0]
+    report_case_event(w.cases.port, case["number"], "答辩", who=EARLY_NAME)
+    report_case_event(w.cases.port, case["number"], "缴费")
     check("nothing goes there before its suit has a number", not w.truth()["requests"])
     for reference in ("S2", "S3", "S4"):
         w.desk.act("clerk", "accept", reference)
@@ -138,7 +139,7 @@ def by_themselves(w):
           and w.wait_for_status("S2-preservation", "accepted"), frozen)
     check("who was joined has his place, once",
           [e.get("party") for e in w.told("S2", "joined")] == [3], w.status("S2"))
-    case = next(c for c in w.cases.truth() if c["number"] == w.number("S2"))
+    case = next(c for c in w.cases.stored_cases() if c["number"] == w.number("S2"))
     check("the case system has the new sum, and the evidence",
           case["amount"] == "400000.00" and w.has_come("S2", "evidence"), case)
 
@@ -196,7 +197,7 @@ def older_mapping(w):
     del mapping["request_path"]
     (w.chain.place / "mapping.json").write_text(json.dumps(mapping), "utf-8")
     config.write_text(text.replace(path, str(w.chain.place / "mapping.json")), "utf-8")
-    w.filer = w.chain.open_court()
+    w.filer = w.chain.start_platform()
     before, asked = len(w.truth()["requests"]), w.ask("S1", "withdrawal")
     for count, judge in enumerate(("钟衡", "陶正言"), 1):  # each takes a round of the platform's
         w.tell("S1", "分案", judge=judge)
@@ -206,7 +207,7 @@ def older_mapping(w):
 
 
 def main():
-    with Platform() as chain:
+    with CourtPlatform() as chain:
         world = LaterFilingSetup(chain, int(sys.argv[1]) if len(sys.argv) > 1 else 2)
         for part in (before_the_number, by_themselves, late_and_wrong, older_mapping):
             part(world)

@@ -6,8 +6,8 @@ import shutil
 import time
 
 from support.consortium import Checks
-from support.court.court_client import PDF, SLOTS, Platform, document, sm3, suit
-from support.court.court_commands import Desk
+from support.court.court_client import PDF, SLOTS, CourtPlatform, build_filing, filing_document, sm3
+from support.court.court_commands import CourtCommands
 
 check = Checks()
 LATER, RULING = PDF + b"% filed later\n", PDF + b"% ruling\n"
@@ -39,28 +39,28 @@ def vault_files(chain):
 
 
 def main():
-    with Platform() as chain:
+    with CourtPlatform() as chain:
         chain.start_all()
-        filer, desk = chain.open_court(), Desk(chain)
-        filer.post(suit("D1"))
+        filer, desk = chain.start_platform(), CourtCommands(chain)
+        filer.post(build_filing("D1"))
         chain.stop("court")
         morning = keep(chain, "morning")
-        filer = chain.open_court()
+        filer = chain.start_platform()
         filer.put(LATER)
-        filer.post(suit("D2", subject=["JJ-2"],
-                        documents=[document(slot, LATER) for slot in SLOTS]))
+        filer.post(build_filing("D2", subject=["JJ-2"],
+                                documents=[filing_document(slot, LATER) for slot in SLOTS]))
         ruling = chain.folder / "ruling.pdf"
         ruling.write_bytes(RULING)
         desk.act("judge", "refuse", "D1", "--ruling", ruling)
         chain.stop("court")
         right, files = keep(chain, "right"), vault_files(chain)
         put_back(chain, morning)
-        filer = chain.open_court()
+        filer = chain.start_platform()
         check("the older databases know nothing of it", filer.get("/v1/filings/D2")[0] == 404
               and filer.get("/v1/filings/D1")[2]["state"] == "received")
         chain.stop("court")
         put_back(chain, right)
-        filer = chain.open_court()
+        filer = chain.start_platform()
         check("the right ones find all papers again", vault_files(chain) >= files and
               [filer.get(f"/v1/files/{sm3(paper)}")[2] for paper in (PDF, LATER, RULING)]
               == [PDF, LATER, RULING])
@@ -71,7 +71,7 @@ def main():
         long_ago = time.time() - 31 * DAY_S
         for path in (unknown, known):
             os.utime(path, (long_ago, long_ago))
-        chain.open_court()
+        chain.start_platform()
         check("what nobody has known for a month goes, and nothing else",
               known.exists() and not unknown.exists())
         check("it stops when asked", set(chain.stop_all()) == {0})

@@ -10,15 +10,17 @@ from datetime import date
 
 from support.consortium import Checks, run
 from support.court.court_client import (
-    COURT, PDF, Filer, Platform, document, item, party, sm3, upload_status)
-from support.court.court_commands import RULING, status
-from support.court.court_restore import Pages, restore_older_copy
-from support.court.party_case import (
-    CARD, COMPLAINT, GUARANTOR, KEEPER, LAWYER, PARTICIPANTS, PRESERVATION, SHOP, Case, day)
+    COURT, PDF, CourtPlatform, FilingClient, evidence_item, filing_document, filing_party, sm3,
+    upload_status_as_file)
+from support.court.court_commands import RULING, filing_status
+from support.court.court_restore import CourtPageClient, restore_older_backup
+from support.court.registered_suit import (
+    CARD, COMPLAINT, GUARANTOR, KEEPER, LAWYER, PARTICIPANTS, PRESERVATION, SHOP, RegisteredSuit,
+    date_in_days)
+from support.defendant_portal import PHOTO, DefendantClient
 from support.http_api.route_table import ROUTES
-from support.loans.scripted_loan import ScriptedLoan, write_news
-from support.party import PHOTO, Visitor
-from support.recovery.backups import MASTERS, answer_of, restore
+from support.loans.scripted_loan import ScriptedLoan, export_new_events
+from support.recovery.backups import MASTERS, restore, run_for_json
 from support.waiting import is_listening, until
 
 from check_digits import id_number
@@ -42,27 +44,30 @@ def refused(what, answer, code, words=""):
 
 def check_tickets(case):
     page = case.page
-    answer = page.ask_ticket(case.number, GUARANTOR, key=case.filer.key)
+    answer = page.request_sign_in_ticket(case.number, GUARANTOR, key=case.filer.key)
     check("the plaintiff's key gets no ticket", answer[1].get("code") == "key_unknown", answer)
     check("the identity service cannot read filings",
-          Filer(case.chain.court_port, page.key).get("/v1/filings")[0] == 401)
+          FilingClient(case.chain.court_port, page.key).get("/v1/filings")[0] == 401)
     refused("an old identity check gets no ticket",
-            page.ask_ticket(case.number, GUARANTOR, checked_s_ago=400), 400, "checked_at")
-    stranger = case.try_entry(ticket=page.ticket(case.number, LAWYER))
-    unknown = case.try_entry(ticket=page.ticket(case.number.replace("号", "0号"), GUARANTOR))
+            page.request_sign_in_ticket(case.number, GUARANTOR, checked_s_ago=400), 400,
+            "checked_at")
+    stranger = case.try_defendant_sign_in(ticket=page.get_sign_in_ticket(case.number, LAWYER))
+    unknown = case.try_defendant_sign_in(
+        ticket=page.get_sign_in_ticket(case.number.replace("号", "0号"), GUARANTOR))
     check("a stranger and an unknown case get the same words",
           stranger == unknown and stranger[0] == 403, (stranger, unknown))
     year, court, serial = re.findall(r"\d+", case.number)
     wide = case.number.translate({digit: digit + 0xfee0 for digit in b"0123456789"})
     for typed in (f"{year} 鲁{court} 民初 {serial}",
                   f"〔{year}〕鲁{court}民初字第00{serial}号", wide):
-        ticket = page.ticket(typed, GUARANTOR)
-        check(f"{typed} finds the case", case.try_entry(ticket=ticket)[1].get("person") == "罗春燕")
-    refused("a ticket works once", case.try_entry(ticket=ticket), 403, "已过期")
-    ticket = page.ticket(case.number, GUARANTOR)
+        ticket = page.get_sign_in_ticket(typed, GUARANTOR)
+        check(f"{typed} finds the case",
+              case.try_defendant_sign_in(ticket=ticket)[1].get("person") == "罗春燕")
+    refused("a ticket works once", case.try_defendant_sign_in(ticket=ticket), 403, "已过期")
+    ticket = page.get_sign_in_ticket(case.number, GUARANTOR)
     case.chain.databases["court"].sql("UPDATE party_ticket SET issued_ms = issued_ms - 61000")
-    refused("a ticket works for a minute", case.try_entry(ticket=ticket), 403, "已过期")
-    first, second = case.keeper(), case.keeper()
+    refused("a ticket works for a minute", case.try_defendant_sign_in(ticket=ticket), 403, "已过期")
+    first, second = case.sign_in_shopkeeper(), case.sign_in_shopkeeper()
     check("a second entry ends the first",
           (first.get("suit")[0], second.get("suit")[0]) == (401, 200))
 
@@ -76,7 +81,7 @@ def check_listener(case):
     paths = ("/", "/court.html", "/api/session", "/v1/policy")
     check("the public listener has no desk", {fetch(case.page.port, p) for p in paths} == {404})
     check("the rules name the page", case.filer.get("/v1/policy")[2]["party_page"] == case.page.url)
-    nobody = Visitor(case.page.port)
+    nobody = DefendantClient(case.page.port)
     check("anybody gets the courts and a blank form", nobody.get("entry")[1]["courts"]
           and "答辩状" in text_of(nobody.get("entry/forms/answer")[1]))
 
@@ -90,7 +95,7 @@ def walk_routes(visitor, query=""):
 
 def check_before_service(case, keeper):
     check("every route needs a session",
-          set(walk_routes(Visitor(case.page.port)).values()) == {401})
+          set(walk_routes(DefendantClient(case.page.port)).values()) == {401})
     check("before service he sees nothing of the case", "served" not in keeper.get("suit")[1]
           and "示例银行" not in text_of(keeper.get("forms/answer")[1]))
     passed = {route for route, code in walk_routes(keeper).items() if code != 409}
@@ -102,13 +107,14 @@ def check_before_service(case, keeper):
 
 
 def check_reading(case, keeper):
-    case.enter_step("clerk", "served", party=2)
+    case.add_docket_entry("clerk", "served", party=2)
     served = keeper.get("suit")[1]["served"]
-    check("he has his own deadline and the parts of the sum", served["answer_by"] >= day(14)
+    check("he has his own deadline and the parts of the sum",
+          served["answer_by"] >= date_in_days(14)
           and served["claim"] == {"total": "530978.61", "principal": "500001.00",
                                   "penalty": "30977.61", "until": "2026-06-30"}, served)
     check("the guarantor is not served by that",
-          case.page.visitor(case.number, GUARANTOR).get("suit")[1]["state"] == "unserved")
+          case.page.sign_in_defendant(case.number, GUARANTOR).get("suit")[1]["state"] == "unserved")
     files = [keeper.get(f"suit/{path}")[1] for path in
              (f"papers/{sm3(COMPLAINT)}", "evidence/1", "evidence/1/certificate")]
     check("he opens the complaint, the evidence and its certificate",
@@ -125,18 +131,18 @@ def check_reading(case, keeper):
 def check_codes(case):
     """Returns the guarantor, who has entered with a code."""
     def attempt(code, number=GUARANTOR):
-        return case.try_entry(case_number=case.number, number=number, code=code)
+        return case.try_defendant_sign_in(case_number=case.number, number=number, code=code)
 
-    case.enter_step("clerk", "served", party=3)
-    code = case.act("clerk", 3, "hand_out")[1]["code"]
+    case.add_docket_entry("clerk", "served", party=3)
+    code = case.post_defendant_action("clerk", 3, "hand_out")[1]["code"]
     wrong = [attempt("1") for _ in range(4)]
     check("a code is no other person's, and all refusals read alike",
           wrong[0][0] == 403 and attempt(code, SHOP) == attempt(code, LAWYER) == wrong[0])
     check("it outlasts four mistakes", attempt(code.replace("-", " "), GUARANTOR.lower())[0] == 200)
     check("the fifth in a row ends it", [attempt(c) for c in [*"11111", code]][-1] == wrong[0])
-    guarantor = Visitor(case.page.port)
+    guarantor = DefendantClient(case.page.port)
     guarantor.start_session(case_number=case.number, number=GUARANTOR,
-                            code=case.act("clerk", 3, "hand_out")[1]["code"])
+                            code=case.post_defendant_action("clerk", 3, "hand_out")[1]["code"])
     check("a new code lets her in, to her own card", guarantor.get("suit/evidence/3")[1] == CARD)
     return guarantor
 
@@ -163,7 +169,7 @@ def check_bad_input(keeper):
 
 def check_writing(case, keeper, guarantor):
     """Leaves the papers 1 (evidence) and 3 (answer)."""
-    before = status(case.filer, "S")["docket"]
+    before = filing_status(case.filer, "S")["docket"]
     keeper.call("POST", "draft", {"draft": {"answer": ANSWER}})
     check("he previews his draft", WORDS in text_of(keeper.get("draft/answer")[1]))
     exhibit = {"name": "转账截图", "text": WORDS, "rows": ["D8"]}
@@ -174,7 +180,7 @@ def check_writing(case, keeper, guarantor):
     refused("its certificate comes later", keeper.get("papers/1/certificate"), 409, "回执")
     check("a repeat returns the same paper", keeper.submit("hand_in", PHOTO, **exhibit)[1] == paper)
     keeper.submit("answer", answer={"rows": {"D1": {"agrees": True}}})
-    answer = keeper.submit("answer", answer=ANSWER, on=day(-3))[1]
+    answer = keeper.submit("answer", answer=ANSWER, on=date_in_days(-3))[1]
     pdf = keeper.get("papers/3/file")[1]
     check("the answer is a PDF with his words and evidence, under today's receipt",
           all(word in text_of(pdf) for word in (WORDS, "转账截图"))
@@ -185,19 +191,19 @@ def check_writing(case, keeper, guarantor):
     keeper.call("POST", "papers/4/take-back")
     check("replaced and withdrawn papers are gone",
           [p["number"] for p in keeper.get("papers")[1]["papers"]] == [1, 3])
-    check("the plaintiff has learnt nothing", status(case.filer, "S")["docket"] == before
+    check("the plaintiff has learnt nothing", filing_status(case.filer, "S")["docket"] == before
           and case.filer.get(f"/v1/files/{sm3(PHOTO)}")[0] == 404)
     check("nor has the other defendant", guarantor.get("draft")[1] == {"draft": {}}
           and guarantor.get("papers/1/file")[0] == 404
           and set(walk_routes(guarantor, "?place=2").values()) == {404})
-    both = case.page.visitor(case.number, GUARANTOR, [SHOP])
+    both = case.page.sign_in_defendant(case.number, GUARANTOR, [SHOP])
     check("a person who is two defendants chooses between them",
           [len(both.get(f"papers?place={place}")[1]["papers"]) for place in (2, 3)] == [2, 0])
 
 
 def check_late_certificate(case):
     """The guarantor's evidence was forwarded while the bank was down."""
-    entries = until(lambda: [e for e in status(case.filer, "S")["docket"]
+    entries = until(lambda: [e for e in filing_status(case.filer, "S")["docket"]
                              if e["code"] == "party_evidence" and e["party"] == 3],
                     lambda found: len(found) > 1)
     check("a certificate follows evidence that was forwarded without it, once",
@@ -234,8 +240,8 @@ def check_forwarding(case, keeper):
     keeper.submit("request", what="order", text=WORDS)
     keeper.submit("challenge", text=WORDS)
     for number in (1, 3, 5, 6, 7, 8):
-        case.act("clerk", 2, "forward", paper=number)
-    entries = status(case.filer, "S")["docket"][-6:]
+        case.post_defendant_action("clerk", 2, "forward", paper=number)
+    entries = filing_status(case.filer, "S")["docket"][-6:]
     check("forwarding adds a docket entry of each kind",
           [(e["code"], e.get("rows") or e.get("items"), e.get("text")) for e in entries] == [
               ("party_evidence", ["D8"], None), ("defence", ["D8"], None),
@@ -250,14 +256,15 @@ def check_forwarding(case, keeper):
 
 
 def check_judge(case, keeper):
-    refused("a refusal needs a reason", case.act("judge", 2, "decide", paper=7, granted=False), 400)
-    case.act("judge", 2, "decide", paper=7, granted=False, text="可自行取得")
+    refused("a refusal needs a reason",
+            case.post_defendant_action("judge", 2, "decide", paper=7, granted=False), 400)
+    case.post_defendant_action("judge", 2, "decide", paper=7, granted=False, text="可自行取得")
     request = keeper.get("papers")[1]["papers"][-2]
     check("he reads the decision",
           (request["ruling"], request["reason"]) == ("refused", "可自行取得"))
-    answer_by, holiday = day(40), f"{int(day(0)[:4]) + 1}-10-01"
-    case.act("judge", 2, "extend", what="answer", until=answer_by)
-    case.enter_step("judge", "proof_due", until=holiday)
+    answer_by, holiday = date_in_days(40), f"{int(date_in_days(0)[:4]) + 1}-10-01"
+    case.post_defendant_action("judge", 2, "extend", what="answer", until=answer_by)
+    case.add_docket_entry("judge", "proof_due", until=holiday)
     served = keeper.get("suit")[1]["served"]
     check("and his new deadline", served["answer_by"] == answer_by)
     check("the period for evidence outlasts a holiday, as the plaintiff's does",
@@ -270,19 +277,22 @@ def check_judge(case, keeper):
              for act in ("agree", "agree", "decline", "decline")}
     check("a choice that changes nothing is not recorded",
           codes == {200} and count_acts() == before + 2, (codes, before, count_acts()))
-    refused("a withdrawn consent waits", case.act("clerk", 2, "begin", step="hearing"), 409, "法官")
-    case.act("judge", 2, "way", step="hearing", way="off")
-    case.act("clerk", 2, "begin", step="hearing")
+    refused("a withdrawn consent waits",
+            case.post_defendant_action("clerk", 2, "begin", step="hearing"), 409, "法官")
+    case.post_defendant_action("judge", 2, "way", step="hearing", way="off")
+    case.post_defendant_action("clerk", 2, "begin", step="hearing")
     ways = [(way["way"], way["has_begun"]) for way in keeper.get("suit")[1]["ways"]]
     check("each step has its own way",
           ways == [("on", False), *[("unsaid", False)] * 3, ("off", True)], ways)
 
 
 def check_paper_answer(case):
-    refused("a paper needs its day", case.act("clerk", 3, "answer", PDF), 400, "收到日期")
-    refused("which is not before the suit", case.act("clerk", 3, "answer", PDF, on=day(-9)), 400)
-    case.act("clerk", 3, "answer", PDF, on=day(0))
-    papers = case.page.visitor(case.number, GUARANTOR).get("papers")[1]["papers"]
+    refused("a paper needs its day", case.post_defendant_action("clerk", 3, "answer", PDF), 400,
+            "收到日期")
+    refused("which is not before the suit",
+            case.post_defendant_action("clerk", 3, "answer", PDF, on=date_in_days(-9)), 400)
+    case.post_defendant_action("clerk", 3, "answer", PDF, on=date_in_days(0))
+    papers = case.page.sign_in_defendant(case.number, GUARANTOR).get("papers")[1]["papers"]
     check("the clerk enters an answer on paper",
           [(p["is_on_paper"], p["sm3"]) for p in papers[1:]] == [(True, sm3(PDF))], papers)
 
@@ -316,15 +326,16 @@ def check_admissions(case, keeper, lawyer):
     ruling = case.chain.folder / "ruling.pdf"
     ruling.write_bytes(RULING)
     case.filer.post({"reference": "MORE", "kind": "amendment", "about": "S", "court": COURT,
-                     "amount": "999999.00", "documents": [document("amendment_request", PDF)]})
+                     "amount": "999999.00",
+                     "documents": [filing_document("amendment_request", PDF)]})
     case.commands.act("judge", "grant", "MORE", "--ruling", ruling)
     check("and again after an amendment", opinions_after(keeper)["topic-6"]["stance"] == "agrees")
 
 
 def check_agents(case, keeper):
-    terms = {"name": "顾明", "number": LAWYER, "relation": "律师", "until": day(90),
+    terms = {"name": "顾明", "number": LAWYER, "relation": "律师", "until": date_in_days(90),
              "powers": "general"}
-    for wrong in ({"until": day(-1)}, {"number": LAWYER[:-1] + "0"}):
+    for wrong in ({"until": date_in_days(-1)}, {"number": LAWYER[:-1] + "0"}):
         refused(f"an appointment with {wrong} is refused",
                 keeper.call("POST", "agents", {"act": "appoint", **terms, **wrong}), 400)
     appointed = keeper.call("POST", "agents", {"act": "appoint", **terms})[1]
@@ -332,9 +343,10 @@ def check_agents(case, keeper):
     refused("a defendant cannot allow his agent",
             keeper.call("POST", "agents", {"act": "allow", "agent": agent}), 403)
     refused("an agent waits for the clerk",
-            case.try_entry(ticket=case.page.ticket(case.number, LAWYER)), 403)
-    case.act("clerk", 2, "allow", agent=agent)
-    lawyer = case.page.visitor(case.number, LAWYER)
+            case.try_defendant_sign_in(ticket=case.page.get_sign_in_ticket(case.number, LAWYER)),
+            403)
+    case.post_defendant_action("clerk", 2, "allow", agent=agent)
+    lawyer = case.page.sign_in_defendant(case.number, LAWYER)
     check("then he writes under his own name",
           lawyer.submit("request", what="witness", text="店员")[1]["by"] == "顾明")
     refused("settling needs special powers", lawyer.submit("propose", text="分期"), 403, "特别授权")
@@ -342,32 +354,33 @@ def check_agents(case, keeper):
     refused("he appoints nobody", lawyer.call("POST", "agents", {"act": "appoint", **terms}), 403)
     keeper.call("POST", "agents", {"act": "revoke", "agent": agent})
     refused("revoking ends his session", lawyer.get("suit"), 401)
-    case.act("clerk", 3, "appoint", **{**terms, "powers": "special"})
+    case.post_defendant_action("clerk", 3, "appoint", **{**terms, "powers": "special"})
     refused("at the counter, allowing needs a second clerk",
-            case.act("clerk", 3, "allow", agent=agent + 1), 403, "另一名")
-    case.act("second", 3, "allow", agent=agent + 1)
+            case.post_defendant_action("clerk", 3, "allow", agent=agent + 1), 403, "另一名")
+    case.post_defendant_action("second", 3, "allow", agent=agent + 1)
     refused("nobody revokes another's agent",
             keeper.call("POST", "agents", {"act": "revoke", "agent": agent + 1}), 404)
     lawyer.start_session(case_number=case.number, number=LAWYER,
-                         code=case.act("clerk", 3, "hand_out", agent=agent + 1)[1]["code"])
+                         code=case.post_defendant_action("clerk", 3, "hand_out",
+                                                         agent=agent + 1)[1]["code"])
     check("with special powers he settles",
           "S/3" in lawyer.submit("propose", text="分期")[1]["receipt"])
-    case.act("clerk", 3, "revoke", agent=agent + 1)
-    case.act("clerk", 3, "appoint", **terms)
-    assert case.act("second", 3, "allow", agent=agent + 2)[0] == 200
+    case.post_defendant_action("clerk", 3, "revoke", agent=agent + 1)
+    case.post_defendant_action("clerk", 3, "appoint", **terms)
+    assert case.post_defendant_action("second", 3, "allow", agent=agent + 2)[0] == 200
     refused("a new appointment does not revive the revoked one's session", lawyer.get("suit"), 401)
 
 
 def check_judgment(case, keeper):
-    case.enter_step("judge", "decision", RULING, result="judgment", days=10)
+    case.add_docket_entry("judge", "decision", RULING, result="judgment", days=10)
     refused("the judgment closes his case", keeper.submit("propose", text="分期"), 409, "已经结束")
-    case.enter_step("clerk", "decision_served", party=3)
+    case.add_docket_entry("clerk", "decision_served", party=3)
     check("he cannot read it before his own service",
           "judgment" not in keeper.get("suit")[1]["served"]
           and keeper.get(f"suit/papers/{sm3(RULING)}")[0] == 404)
-    case.enter_step("clerk", "decision_served", party=2)
+    case.add_docket_entry("clerk", "decision_served", party=2)
     judgment = keeper.get("suit")[1]["served"]["judgment"]
-    check("then he has it, with his last day to appeal", judgment["appeal_by"] >= day(14)
+    check("then he has it, with his last day to appeal", judgment["appeal_by"] >= date_in_days(14)
           and keeper.get(f"suit/papers/{judgment['sm3']}")[1] == RULING, judgment)
 
 
@@ -385,7 +398,7 @@ def check_session_limits(case):
         "LD_PRELOAD": "/usr/$LIB/faketime/libfaketimeMT.so.1", "NO_FAKE_STAT": "1",
         "FAKETIME_TIMESTAMP_FILE": str(clock), "FAKETIME_NO_CACHE": "1",
         "FAKETIME_DONT_FAKE_MONOTONIC": "1", "ASAN_OPTIONS": "verify_asan_link_order=0"})
-    busy, idle = case.keeper(), case.page.visitor(case.number, GUARANTOR)
+    busy, idle = case.sign_in_shopkeeper(), case.page.sign_in_defendant(case.number, GUARANTOR)
     check("a session ends after ten idle minutes",
           (status_at(7, busy), status_at(10, idle)) == (200, 401))
     codes = [status_at(minutes, busy) for minutes in (*range(14, 57, 7), 60)]
@@ -399,12 +412,12 @@ def check_restore(case):
 
     def forward(filer):
         case.staff = {}
-        case.act("clerk", 3, "forward", paper=2)
-        case.enter_step("judge", "decision", RULING, result="judgment", reason="代为登记")
-        held.update(status(filer, "S"))
+        case.post_defendant_action("clerk", 3, "forward", paper=2)
+        case.add_docket_entry("judge", "decision", RULING, result="judgment", reason="代为登记")
+        held.update(filing_status(filer, "S"))
 
-    case.filer, case.staff = restore_older_copy(case.chain, forward), {}
-    upload_status(case.filer, held)
+    case.filer, case.staff = restore_older_backup(case.chain, forward), {}
+    upload_status_as_file(case.filer, held)
     case.filer.post(case.line)
     told = case.commands.act("clerk", "show", "S")["told"]
     check("after a restore, a forwarding waits to be entered again", "defence" in str(told), told)
@@ -414,17 +427,17 @@ def check_restore(case):
 def check_backup(case):
     """The court gets new master keys, and later comes back from a backup in another folder."""
     def holdings():
-        keeper = case.keeper()
+        keeper = case.sign_in_shopkeeper()
         return [keeper.get(path) for path in ("draft", "papers/1/file", "papers/3/receipt")]
 
     chain, new = case.chain, case.chain.folder / "restored"
     config, before = chain.place / "platform.yaml", holdings()
-    code = case.act("clerk", 3, "hand_out")[1]["code"]
+    code = case.post_defendant_action("clerk", 3, "hand_out")[1]["code"]
     chain.stop("court")
     done = run("make-master", "--replace", "--config", config, "--by", "管理员")
     assert done.returncode == 0, done
-    chain.open_court()
-    made = answer_of("court", "backup", "--to", chain.folder / "shelf", "--config", config)
+    chain.start_platform()
+    made = run_for_json("court", "backup", "--to", chain.folder / "shelf", "--config", config)
     chain.stop("court")
     done = restore(chain, made["file"], new)
     assert done.returncode == 0, done
@@ -433,7 +446,8 @@ def check_backup(case):
     chain.start_program("court", "court", new / "platform.yaml")
     check("papers, draft and code survive new master keys and a restore",
           holdings() == before and before[1] == (200, PHOTO)
-          and case.try_entry(case_number=case.number, number=GUARANTOR, code=code)[0] == 200)
+          and case.try_defendant_sign_in(case_number=case.number, number=GUARANTOR,
+                                         code=code)[0] == 200)
 
 
 def check_at_rest(case):
@@ -466,7 +480,7 @@ def find_image(folder, sort):
 def check_misnamed_card(case):
     """The list calls a card and a licence "补充材料", and two defendants have the card's name."""
     signed, batch = date(2025, 9, 10), case.chain.folder / "shop"
-    write_news([ScriptedLoan(3, signed, 12)], batch, signed)
+    export_new_events([ScriptedLoan(3, signed, 12)], batch, signed)
     case.chain.submit(batch)
     shutil.rmtree(case.chain.folder / "certificates")
     folder = case.chain.certificates()
@@ -475,18 +489,18 @@ def check_misnamed_card(case):
     for certificate, original, _ in images:
         case.filer.put(certificate)
         case.filer.put(original)
-    case.filer.post({
-        **case.line, "reference": "M", "subject": ["JJ-M"],
-        "participants": [*PARTICIPANTS[:2], *(party("defendant", number, name=name, type="person")
-                                              for number in (holder, NAMESAKE))],
-        "evidence": [{**item(n, original, certificate), "name": "补充材料"}
-                     for n, (certificate, original, _) in enumerate(images, 1)]})
-    number = until(lambda: status(case.filer, "M").get("case_number"))
-    clerk, opened = Pages(case.desk_port, "clerk"), []
+    case.filer.post({**case.line, "reference": "M", "subject": ["JJ-M"],
+                     "participants": [*PARTICIPANTS[:2],
+                                      *(filing_party("defendant", number, name=name, type="person")
+                                        for number in (holder, NAMESAKE))],
+                     "evidence": [{**evidence_item(n, original, certificate), "name": "补充材料"}
+                                  for n, (certificate, original, _) in enumerate(images, 1)]})
+    number = until(lambda: filing_status(case.filer, "M").get("case_number"))
+    clerk, opened = CourtPageClient(case.desk_port, "clerk"), []
     for place, who in enumerate(([KEEPER, [SHOP]], [holder], [NAMESAKE]), 2):
         clerk.call("POST", "cases/ccb.sd/M/docket",
-                   {"code": "served", "on": day(0), "party": place})
-        visitor = case.page.visitor(number, *who)
+                   {"code": "served", "on": date_in_days(0), "party": place})
+        visitor = case.page.sign_in_defendant(number, *who)
         opened.append([visitor.get(f"suit/evidence/{path}")[0] for path in (1, "1/certificate", 2)])
     check("whatever the list calls it, a card opens for its holder alone, and a licence for all",
           opened == [[403, 403, 200], [200, 200, 200], [403, 403, 200]], opened)
@@ -496,7 +510,7 @@ def correct(case, number, *options):
     answer = case.commands.act("clerk", "correct", "S", "--text", "号码有误", *options,
                                "--set", f"/participants/2/id_number={number}")
     assert isinstance(answer, dict), answer
-    return case.page.visitor(case.number, number)
+    return case.page.sign_in_defendant(case.number, number)
 
 
 def has_holdings(visitor):
@@ -505,21 +519,21 @@ def has_holdings(visitor):
 
 
 def take_part(case, place, visitor):
-    case.enter_step("clerk", "served", party=place)
+    case.add_docket_entry("clerk", "served", party=place)
     visitor.call("POST", "draft", {"draft": {"answer": ANSWER}})
-    case.act("clerk", place, "hand_in", PHOTO, name="收条", on=day(0))
-    case.act("clerk", place, "forward", paper=1)
+    case.post_defendant_action("clerk", place, "hand_in", PHOTO, name="收条", on=date_in_days(0))
+    case.post_defendant_action("clerk", place, "forward", paper=1)
     assert has_holdings(visitor)
     return visitor
 
 
 def check_corrected_number(case):
-    keeper = take_part(case, 2, case.keeper())
-    take_part(case, 3, case.page.visitor(case.number, GUARANTOR))
-    case.act("clerk", 3, "appoint", name="顾明", number=LAWYER, relation="律师", until=day(90),
-             powers="general")
-    case.act("second", 3, "allow", agent=1)
-    lawyer = case.page.visitor(case.number, LAWYER)
+    keeper = take_part(case, 2, case.sign_in_shopkeeper())
+    take_part(case, 3, case.page.sign_in_defendant(case.number, GUARANTOR))
+    case.post_defendant_action("clerk", 3, "appoint", name="顾明", number=LAWYER, relation="律师",
+                               until=date_in_days(90), powers="general")
+    case.post_defendant_action("second", 3, "allow", agent=1)
+    lawyer = case.page.sign_in_defendant(case.number, LAWYER)
     former = correct(case, RETYPED, "--same-person")
     check("a typing error costs him nothing",
           has_holdings(former) and lawyer.get("suit")[0] == 200)
@@ -527,10 +541,11 @@ def check_corrected_number(case):
     namesake = correct(case, NAMESAKE)
     check("the former defendant's session ends", former.get("suit")[0] == 401)
     check("so does his agent's", lawyer.get("suit")[0] == 401)
-    check("the agent cannot come back",
-          case.try_entry(ticket=case.page.ticket(case.number, LAWYER))[0] == 403)
+    check("the agent cannot come back", case.try_defendant_sign_in(
+        ticket=case.page.get_sign_in_ticket(case.number, LAWYER))[0] == 403)
     check("the new defendant is not served yet", "served" not in namesake.get("suit")[1])
-    case.desk("clerk", "docket", {"code": "served", "on": day(0), "party": 3}, None)
+    case.post_as_staff("clerk", "docket", {"code": "served", "on": date_in_days(0), "party": 3},
+                       None)
     check("he has no draft", namesake.get("draft")[1] == {"draft": {}})
     check("he has no agent", namesake.get("suit")[1]["served"]["agents"] == [])
     for path in ("papers/1/file", "papers/1/receipt", f"suit/papers/{sm3(PHOTO)}"):
@@ -541,22 +556,23 @@ def check_corrected_number(case):
 
 
 def main():
-    with Platform() as chain:
-        case = Case(chain)
+    with CourtPlatform() as chain:
+        case = RegisteredSuit(chain)
         check_tickets(case)
         check_listener(case)
-        keeper = case.keeper()
+        keeper = case.sign_in_shopkeeper()
         check_before_service(case, keeper)
         check_reading(case, keeper)
         chain.kill("bank")
         guarantor = check_codes(case)
         check_bad_input(keeper)
         check_writing(case, keeper, guarantor)
-        case.act("clerk", 3, "hand_in", PDF + b"%note", name="收条", on=day(0))
-        case.act("clerk", 3, "forward", paper=1)
+        case.post_defendant_action("clerk", 3, "hand_in", PDF + b"%note", name="收条",
+                                   on=date_in_days(0))
+        case.post_defendant_action("clerk", 3, "forward", paper=1)
         chain.kill("court")
         chain.start_all()
-        case.filer, case.staff = chain.open_court(), {}
+        case.filer, case.staff = chain.start_platform(), {}
         until(lambda: is_listening(keeper.port))
         check("a session outlasts kill -9", keeper.get("suit")[0] == 200)
         check_chain(case, keeper)
@@ -567,12 +583,12 @@ def main():
         check_paper_answer(case)
         check_agents(case, keeper)
         check_restore(case)
-        check_judgment(case, case.keeper())
+        check_judgment(case, case.sign_in_shopkeeper())
         check_backup(case)
         check_session_limits(case)
         check_at_rest(case)
-    with Platform() as chain:
-        case = Case(chain)
+    with CourtPlatform() as chain:
+        case = RegisteredSuit(chain)
         check_corrected_number(case)
         check_misnamed_card(case)
     check.finish()

@@ -3,14 +3,15 @@
 import re
 
 from support.consortium import Checks
-from support.court.court_client import PDF, Platform
-from support.court.party_case import GUARANTOR, LAWYER, PARTICIPANTS, Case, day
-from support.documents.small_files import pdf
-from support.documents.unusual_characters import SAMPLES, misprinted, pdf_text
-from support.party import PHOTO
+from support.court.court_client import PDF, CourtPlatform
+from support.court.registered_suit import (
+    GUARANTOR, LAWYER, PARTICIPANTS, RegisteredSuit, date_in_days)
+from support.defendant_portal import PHOTO
+from support.documents.minimal_files import pdf
+from support.documents.unusual_characters import SAMPLES, misprinted_characters, pdf_text
 
 check = Checks()
-AGENT = {"name": "顾明", "number": LAWYER, "relation": "律师", "until": day(90),
+AGENT = {"name": "顾明", "number": LAWYER, "relation": "律师", "until": date_in_days(90),
          "powers": "general"}
 
 
@@ -35,7 +36,7 @@ def check_refused(what, reply, *words):
 def check_separators(keeper):
     text = "\n".join(SAMPLES)
     for act, members in (("challenge", {"text": text}), ("answer", {"answer": answer(text)})):
-        wrong = misprinted(printed(keeper, keeper.submit(act, **members)))
+        wrong = misprinted_characters(printed(keeper, keeper.submit(act, **members)))
         check(f"{act}: separators separate, and marks leave nothing", not wrong, wrong)
     exhibit = keeper.submit("hand_in", PHOTO, name="账单\t3000\n200\u200d元", text="还款")
     receipt = printed(keeper, exhibit, "receipt.pdf")
@@ -76,11 +77,13 @@ def check_draft(keeper):
 
 
 def check_words_of_others(case):
-    entered = [case.act("clerk", 3, "hand_in", PDF, on=day(0), name="截图👍\t二"),
-               case.act("clerk", 3, "answer", pdf("answer"), on=day(0), answer=answer("👍")),
-               case.act("clerk", 3, "appoint", **{**AGENT, "name": "顾👍"})]
+    entered = [case.post_defendant_action("clerk", 3, "hand_in", PDF, on=date_in_days(0),
+                                          name="截图👍\t二"),
+               case.post_defendant_action("clerk", 3, "answer", pdf("answer"), on=date_in_days(0),
+                                          answer=answer("👍")),
+               case.post_defendant_action("clerk", 3, "appoint", **{**AGENT, "name": "顾👍"})]
     check("the clerk enters any text", [one[0] for one in entered] == [200] * 3, entered)
-    guarantor = case.page.visitor(case.number, GUARANTOR)
+    guarantor = case.page.sign_in_defendant(case.number, GUARANTOR)
     paper = bare(printed(guarantor, guarantor.submit("answer", answer=answer("已还"))))
     check("his own name and the clerk's words do not block him, and get a substitute",
           "罗〔无法打印：U+0631U+06D5〕" in paper and "截图〔无法打印：U+1F44D〕二" in paper, paper)
@@ -90,11 +93,11 @@ def check_words_of_others(case):
 
 def main():
     PARTICIPANTS[2]["name"] = "罗رە"
-    with Platform() as chain:
-        case = Case(chain)
+    with CourtPlatform() as chain:
+        case = RegisteredSuit(chain)
         for place in (2, 3):
-            case.enter_step("clerk", "served", party=place)
-        keeper = case.keeper()
+            case.add_docket_entry("clerk", "served", party=place)
+        keeper = case.sign_in_shopkeeper()
         check_separators(keeper)
         check_refusals(keeper)
         check_draft(keeper)

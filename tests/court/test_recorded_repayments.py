@@ -9,12 +9,12 @@ import zipfile
 from pathlib import Path
 
 from support.consortium import Checks
-from support.court.court_client import COURT, PDF, document, item, party
-from support.court.court_commands import status
-from support.court.decisions import prefilled_values
+from support.court.court_client import COURT, PDF, evidence_item, filing_document, filing_party
+from support.court.court_commands import filing_status
 from support.court.dishonest_bank import (
-    BANK, BORROWER, CONTRACT_PDF, CORRECTION, DishonestBank, Matter, complaint, example_loan,
-    original)
+    BANK, BORROWER, CONTRACT_PDF, CORRECTION, DishonestBank, LoanEntryChain, complaint_elements,
+    example_loan, original_file_metadata)
+from support.court.judgment_files import prefilled_values
 from support.waiting import until
 
 check = Checks()
@@ -27,24 +27,24 @@ class Case:
         self.path = f"cases/{BANK}/{reference}"
 
     def get(self, what=""):
-        return self.world.desk("judge", self.path + what)[1]
+        return self.world.call_as_staff("judge", self.path + what)[1]
 
     def act(self, act, user="judge", **members):
-        return self.world.desk(user, self.path + "/findings", {"act": act, **members})
+        return self.world.call_as_staff(user, self.path + "/findings", {"act": act, **members})
 
     def status(self):
-        return status(self.world.plaintiff, self.reference)
+        return filing_status(self.world.plaintiff, self.reference)
 
     def entries(self, code="records"):
         return [e for e in self.status()["docket"] if e["code"] == code]
 
     def deliver(self):
-        self.loan.tally()
-        answer = self.world.deliver(self.reference, self.loan.entries)
+        self.loan.add_chain_end_marker()
+        answer = self.world.deliver_loan_records(self.reference, self.loan.entries)
         assert answer[0] == 200, answer
 
     def row(self):
-        review = self.world.desk("clerk", f"filings/{BANK}/{self.reference}")[1]
+        review = self.world.call_as_staff("clerk", f"filings/{BANK}/{self.reference}")[1]
         return next(c for c in review["checks"] if c["what"] == ROW)
 
     def total(self):
@@ -84,7 +84,7 @@ def pdf_text(content):
 
 
 def check_omitted(case):
-    world, borrower = case.world, case.world.served_borrower(case.reference)
+    world, borrower = case.world, case.world.serve_and_sign_in_borrower(case.reference)
     check("without a delivery, the row says so and the status has no result",
           case.row()["says"].startswith("原告未提交全部记录") and case.row()["tone"] == "wait" and
           "records" not in case.status() and case.get()["records"]["result"] == "none")
@@ -95,7 +95,7 @@ def check_omitted(case):
           (records["recalculated"], records["overclaimed"]) == ("258327.71", "50450.33") and
           [(r["on"], r["amount"], r["kind"]) for r in records["repayments"]]
           == [("2026-08-10", "50000.00", "omitted")], records)
-    pages = (world.desk("clerk", f"filings/{BANK}/{case.reference}")[1], case.get(),
+    pages = (world.call_as_staff("clerk", f"filings/{BANK}/{case.reference}")[1], case.get(),
              case.get("/contest"), borrower.get("suit")[1]["served"])
     check("bank, clerk, judge and defendant read the same",
           all(page["records"] == records for page in pages))
@@ -124,7 +124,7 @@ def check_omitted(case):
 
     case.act("clear", issue="topic-5")
     case.loan.add("evidence.note")
-    world.deliver(case.reference, [case.loan.tally()])
+    world.deliver_loan_records(case.reference, [case.loan.add_chain_end_marker()])
     check("a chain that breaks afterwards does not hide the repayment",
           case.rulings() == [("50000.00", "open")] and ("repayment", "topic-5") in case.obstacles())
     case.act("adopt", keys=case.open_keys())
@@ -138,9 +138,10 @@ def check_plan(case):
     """The plan's 260,000.00 are the principal after the omitted repayment, and penalty interest."""
     check("a settlement starts from the recalculation",
           case.settlement()[0] == ["255915.70", "0.00", "2412.01", "0.00", "2026-09-30"])
-    answer = case.world.post({
+    answer = case.world.post_filing({
         "reference": "plan", "kind": "settlement", "about": case.reference, "court": COURT,
-        "documents": [document("settlement_request", PDF)], "evidence": [item(3, PDF)],
+        "documents": [filing_document("settlement_request", PDF)],
+        "evidence": [evidence_item(3, PDF)],
         "settlement": {"agreed_on": "2026-11-16", "counted_until": "2026-11-15", "agreement": 3,
                        "instalments": [{"on": "2026-12-21", "amount": "260000.00"}],
                        "on_default": "all_due", "liable": [{"party": 2, "part": "debtor"}]}})
@@ -152,7 +153,7 @@ def check_plan(case):
 
 def check_later(case):
     seen = case.get()["version"]
-    paid = case.loan.repay("8690.00", "3697.50", "7612.50", transaction_no="T1")
+    paid = case.loan.add_repayment("8690.00", "3697.50", "7612.50", transaction_no="T1")
     case.deliver()
     check("a later repayment is listed, and stops the draft",
           "起诉后还款1笔，共20,000.00元" in case.entries()[-1]["text"] and
@@ -161,7 +162,7 @@ def check_later(case):
           case.obstacles())
     step = {"code": "proof_due", "on": "2026-11-16", "until": "2026-12-16", "version": seen}
     check("whoever has not seen it must read the case again",
-          case.world.desk("judge", case.path + "/docket", step)[0] == 409)
+          case.world.call_as_staff("judge", case.path + "/docket", step)[0] == 409)
     sums, warning = case.settlement()
     check("the form of a settlement deducts it, and says so",
           sums == ["291310.13", "0.00", "52.80", "0.00", "2026-11-16"] and
@@ -192,7 +193,7 @@ def check_later(case):
     check("a correction voids the ruling",
           case.rulings() == [("12000.00", "open")] and case.total() == "308778.04")
     case.act("adopt", keys=case.open_keys())
-    case.loan.repay("690.00", "3697.50", "7612.50", reverses="T1")
+    case.loan.add_repayment("690.00", "3697.50", "7612.50", reverses="T1")
     case.deliver()
     check("a reversal removes it", case.rulings() == [] and case.total() == "308778.04" and
           case.status()["records"]["repayments"] == [] and
@@ -201,26 +202,27 @@ def check_later(case):
 
 def check_amended(case):
     world = case.world
-    case.loan.repay("8690.00", "3697.50", "7612.50", occurred_at="2026-11-16T15:00:00+08:00")
+    case.loan.add_repayment("8690.00", "3697.50", "7612.50",
+                            occurred_at="2026-11-16T15:00:00+08:00")
     case.deliver()
     case.act("adopt", keys=case.open_keys())
-    world.post({
+    world.post_filing({
         "reference": "less", "kind": "amendment", "about": case.reference, "court": COURT,
-        "amount": "291362.93", "documents": [document("amendment_request", PDF)],
-        "elements": complaint(case.loan, principal="291310.13", interest="52.80",
-                              term_interest="0.00", penalty_interest="52.80",
-                              compound_interest="0.00", interest_until="2026-11-16")})
+        "amount": "291362.93", "documents": [filing_document("amendment_request", PDF)],
+        "elements": complaint_elements(case.loan, principal="291310.13", interest="52.80",
+                                       term_interest="0.00", penalty_interest="52.80",
+                                       compound_interest="0.00", interest_until="2026-11-16")})
     (world.folder / "ruling.pdf").write_bytes(PDF)
     world.commands.act("judge", "grant", "less", "--ruling", world.folder / "ruling.pdf")
     check("an amendment that includes it does not deduct it again",
           case.total() == "291362.93" and case.rulings() == [])
     until(lambda: case.status()["records"]["repayments"] == [])
 
-    case.loan.repay("1000.00", occurred_at="2026-11-17T08:00:00+08:00")
+    case.loan.add_repayment("1000.00", occurred_at="2026-11-17T08:00:00+08:00")
     case.deliver()
     case.act("adopt", keys=case.open_keys())
-    world.enter_step("judge", case.reference, "decision", PDF + b"%judgment", result="judgment",
-                     reason="当庭宣判")
+    world.add_docket_entry("judge", case.reference, "decision", PDF + b"%judgment",
+                           result="judgment", reason="当庭宣判")
     check("the adoption is entered with the judgment",
           [(e["result"], e["text"]) for e in case.entries("finding")]
           == [("proved", "原告的记录所载的2026年11月17日还款 1,000.00 元")],
@@ -230,18 +232,19 @@ def check_amended(case):
 def check_reopened(case):
     """The judgment is struck and entered again, and the higher court then remands the case."""
     def enter(user, code, scan=None, **members):
-        world.enter_step(user, case.reference, code, scan, **members)
+        world.add_docket_entry(user, case.reference, code, scan, **members)
 
     def repay_and_deliver(amount):
-        case.loan.repay(amount)
-        case.loan.tally()
-        return world.deliver(case.reference, case.loan.entries)[0]
+        case.loan.add_repayment(amount)
+        case.loan.add_chain_end_marker()
+        return world.deliver_loan_records(case.reference, case.loan.entries)[0]
 
     world = case.world
     check("a judgment ends the deliveries", repay_and_deliver("200.00") == 409)
     codes = [e["code"] for e in case.get()["docket"]]
-    world.desk("judge", case.path + "/docket",
-               {"code": "struck", "entry": codes.index("decision") + 1, "text": "登记有误"})
+    world.call_as_staff("judge", case.path + "/docket",
+                        {"code": "struck", "entry": codes.index("decision") + 1,
+                         "text": "登记有误"})
     case.deliver()
     check("once it is struck they go on, and the adoption stays",
           case.rulings() == [("1000.00", "adopted"), ("200.00", "open")], case.rulings())
@@ -249,77 +252,78 @@ def check_reopened(case):
     enter("judge", "decision", PDF + b"%again", result="judgment", reason="当庭宣判")
     enter("clerk", "appeal", party=2)
     enter("clerk", "sent_up")
-    world.commands.add("above", "鲁99", "judge")
-    above = world.desk("above", case.path + "/contest")[1]
+    world.commands.add_account("above", "鲁99", "judge")
+    above = world.call_as_staff("above", case.path + "/contest")[1]
     check("the higher court reads the same result, adoptions and sum, but gets no ZIP",
           above["records"] == case.get()["records"] and
           [r["ruling"] for r in above["recorded_repayments"]] == ["adopted"] * 2 and
           above["award"]["result"]["parts"]["total"] == case.total() and
-          world.desk("above", case.path + "/deliveries.zip")[0] == 403, above)
+          world.call_as_staff("above", case.path + "/deliveries.zip")[0] == 403, above)
     enter("above", "appeal_decision", PDF + b"%remand", result="remanded")
     check("a remand opens the deliveries again", repay_and_deliver("30.00") == 200 and
           case.rulings()[1:] == [("200.00", "adopted"), ("30.00", "open")], case.rulings())
 
 
 def sue_cleanly(world, reference):
-    loan = Matter(world.writer, f"HT-{reference}")
+    loan = LoanEntryChain(world.writer, f"HT-{reference}")
     contract = loan.add("loan.contract", {
         "amount": "300000.00", "rate": "4.35", "term.start": "2026-01-21", "term.end": "2026-07-01",
         "repayment_method": "利随本清", "borrower.name": "宋海涛", "borrower.id_number": BORROWER,
-        "file/1": original("合同.pdf", CONTRACT_PDF)})
+        "file/1": original_file_metadata("合同.pdf", CONTRACT_PDF)})
     world.writer.publish()
     certificate = world.writer.certificate(contract)
     world.plaintiff.put(certificate)
-    world.sue(reference, loan, batch="plain", evidence=[item(1, CONTRACT_PDF, certificate)],
-              elements=complaint(loan), participants=[
-                  party("plaintiff", "91379999MA00000016"),
-                  party("defendant", BORROWER, name="宋海涛", type="person", address="示例路1号")])
+    world.file_suit(reference, loan, batch="plain", evidence=[evidence_item(
+        1, CONTRACT_PDF, certificate)], elements=complaint_elements(loan), participants=[
+            filing_party("plaintiff", "91379999MA00000016"),
+            filing_party("defendant", BORROWER, name="宋海涛", type="person", address="示例路1号")])
     return Case(world, reference, loan)
 
 
 def check_batch(world):
     cases = {f"clean{n}": sue_cleanly(world, f"clean{n}") for n in range(6)}
-    until(lambda: [f["count"] for f in world.desk("clerk", "batches")[1]["filers"]] == [6])
-    world.desk("clerk", "batches", {"organisation": BANK})
-    batch = world.desk("clerk", "batches")[1]["batches"][0]
+    until(lambda: [f["count"] for f in world.call_as_staff("clerk", "batches")[1]["filers"]] == [6])
+    world.call_as_staff("clerk", "batches", {"organisation": BANK})
+    batch = world.call_as_staff("clerk", "batches")[1]["batches"][0]
     rest = [row["reference"] for row in batch["rest"]]
     cases[rest[0]].loan.add("evidence.note")
-    world.deliver(rest[0], [cases[rest[0]].loan.tally()])
+    world.deliver_loan_records(rest[0], [cases[rest[0]].loan.add_chain_end_marker()])
     for reference in cases.keys() - {rest[0]}:
         cases[reference].deliver()
     check("clean deliveries leave the versions that the clerk has seen valid", all(
-        world.desk("clerk", f"filings/{BANK}/{row['reference']}/acts",
-                   {"act": "accept", "version": row["version"]})[0] == 200
+        world.call_as_staff("clerk", f"filings/{BANK}/{row['reference']}/acts",
+                            {"act": "accept", "version": row["version"]})[0] == 200
         for row in batch["samples"]))
-    answer = world.desk("clerk", "batches/accept", {"batch": batch["id"], "references": rest})
+    answer = world.call_as_staff("clerk", "batches/accept",
+                                 {"batch": batch["id"], "references": rest})
     check("and the batch loses only the suit with a gap",
           answer == (200, {"accepted": len(rest) - 1, "skipped": rest[:1]}), answer)
     path = f"filings/{BANK}/{rest[0]}/acts"
-    accept = [world.desk("clerk", path, {"act": "accept", "version": v})[0]
+    accept = [world.call_as_staff("clerk", path, {"act": "accept", "version": v})[0]
               for v in (batch["rest"][0]["version"], cases[rest[0]].status()["version"])]
     check("which the clerk can still register, once he has seen the gap", accept == [409, 200])
 
 
 def main():
     with DishonestBank() as world:
-        log = world.start_log()
+        log = world.start_evidence_log()
         omitting, later = (Case(world, name, example_loan(log, f"HT-{name}"))
                            for name in ("omitting", "later"))
         world.start_court()
-        world.live_through_default([omitting.loan, later.loan], repaying=[omitting.loan])
+        world.simulate_default_period([omitting.loan, later.loan], repaying_loans=[omitting.loan])
         for case in (omitting, later):
-            world.sue(case.reference, case.loan, elements=complaint(case.loan))
+            world.file_suit(case.reference, case.loan, elements=complaint_elements(case.loan))
             world.case_number(case.reference)
         later.deliver()
         check("complete records match", later.row()["result"] == "matches", later.row())
         check_omitted(omitting)
         check_batch(world)
-        world.go_to("11-16")
+        world.advance_to_day("11-16")
         until(lambda: world.plaintiff.get("/v1/filings")[0] == 200)
         check_plan(omitting)
         later.deliver()
         check_later(later)
-        world.go_to("11-17")
+        world.advance_to_day("11-17")
         until(lambda: world.plaintiff.get("/v1/filings")[0] == 200)
         check_amended(later)
         check_reopened(later)

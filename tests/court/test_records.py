@@ -10,13 +10,13 @@ import subprocess
 import zipfile
 
 from support.consortium import Checks, run
-from support.court.court_client import COURT, PDF, item, sm3
-from support.court.court_commands import status
-from support.court.court_restore import restore_older_copy
+from support.court.court_client import COURT, PDF, evidence_item, sm3
+from support.court.court_commands import filing_status
+from support.court.court_restore import restore_older_backup
 from support.court.dishonest_bank import (
-    BANK, CORRECTION, DishonestBank, Matter, example_loan, original, zipped)
-from support.documents.self_checking import archive_of
-from support.recovery.backups import MASTERS, answer_of, make_key, restore
+    BANK, CORRECTION, DishonestBank, LoanEntryChain, example_loan, make_zip, original_file_metadata)
+from support.documents.self_checking_html import open_embedded_archive
+from support.recovery.backups import MASTERS, make_backup_key, restore, run_for_json
 from support.waiting import is_listening, until
 
 check = Checks()
@@ -36,16 +36,17 @@ def is_refused(answer, code, *words):
 
 
 def records_of(world, reference):
-    return status(world.plaintiff, reference).get("records", {})
+    return filing_status(world.plaintiff, reference).get("records", {})
 
 
 def noted_results(world, reference):
-    return [e["result"] for e in status(world.plaintiff, reference)["docket"]
+    return [e["result"] for e in filing_status(world.plaintiff, reference)["docket"]
             if e["code"] == "records"]
 
 
 def file_list(world, reference):
-    return until(lambda: world.desk("clerk", f"cases/{BANK}/{reference}/files", {"act": "make"})[1],
+    return until(lambda: world.call_as_staff("clerk", f"cases/{BANK}/{reference}/files",
+                                             {"act": "make"})[1],
                  lambda files: files["stage"] == "complete")["items"]
 
 
@@ -68,7 +69,7 @@ def piped_by_info_zip(folder, files):
 
 def check_refusals(world, loan, other):
     log = world.writer
-    good, first = log.files(loan.entries), log.certificate(loan.entries[0])
+    good, first = log.certificate_files(loan.entries), log.certificate(loan.entries[0])
     theirs = until(lambda: world.plaintiff.get("/v1/filings/honest/certificate"),
                    lambda answer: answer[0] == 200)[2]
     altered = json.loads(first)
@@ -76,46 +77,46 @@ def check_refusals(world, loan, other):
     faults = {"altered.gzcert": json.dumps(altered), "theirs.gzcert": json.dumps(theirs),
               "other.gzcert": log.certificate(other.entries[-1]), "合同.pdf": PDF,
               "../up.gzcert": first, "empty.gzcert": b"", "huge.gzcert": b" " * (4 * 2 ** 20 + 1)}
-    answer = world.deliver("honest", {**good, **faults})
+    answer = world.deliver_loan_records("honest", {**good, **faults})
     check("each fault is named on a line of its own", answer[0] == 400 and
           sorted(line.split("：")[0] for line in answer[1]["detail"].split("\n")) == sorted(faults)
           and "theirs.gzcert：是其他机构的记录" in answer[1]["detail"], answer)
-    bomb = zipped({"a.gzcert": bytes(2 ** 23)})
+    bomb = make_zip({"a.gzcert": bytes(2 ** 23)})
     for what, content, word in (
-            ("no ZIP", b"no ZIP", "损坏"), ("a cut ZIP", zipped(good)[:-30], "损坏"),
-            ("an empty ZIP", zipped({}), "没有证书"),
-            ("too many files", zipped({f"{n}.gzcert": b"" for n in range(4097)}), "4096"),
+            ("no ZIP", b"no ZIP", "损坏"), ("a cut ZIP", make_zip(good)[:-30], "损坏"),
+            ("an empty ZIP", make_zip({}), "没有证书"),
+            ("too many files", make_zip({f"{n}.gzcert": b"" for n in range(4097)}), "4096"),
             ("a bomb", with_false_size(bomb, 2 ** 31), "解压后超过"),
             ("a bomb that hides its size", with_false_size(bomb, 100), "a.gzcert：已损坏")):
-        answer = world.deliver("honest", content)
+        answer = world.deliver_loan_records("honest", content)
         check(f"{what} is refused", is_refused(answer, 400, word), answer)
     for body in (b"[]", b'{"about": "honest"}', b'{"about": "honest", "sm3": "%s"}' % (b"0" * 64)):
         check("a request without an uploaded ZIP is refused",
               world.plaintiff.ask("POST", "/v1/records", body, "application/json")[0] == 400)
     check("an unknown suit and another filer's are not found",
-          [world.deliver("none", good)[0], world.deliver("honest", good, world.filer(1))[0]]
-          == [404, 404])
+          [world.deliver_loan_records("none", good)[0],
+           world.deliver_loan_records("honest", good, world.filing_client(1))[0]] == [404, 404])
     check("nothing of all this is kept", noted_results(world, "honest") == [] and
-          world.desk("judge", f"cases/{BANK}/honest/deliveries.zip")[0] == 404)
+          world.call_as_staff("judge", f"cases/{BANK}/honest/deliveries.zip")[0] == 404)
 
 
 def check_honest(world, loan):
     """Returns the two ZIPs that the court keeps."""
-    files = world.writer.files(loan.entries)
+    files = world.writer.certificate_files(loan.entries)
     names = list(files)
-    first = zipped({"记录/": b"", "记录/.DS_Store": b"x", "__MACOSX/记录/._1.gzcert": b"x",
-                    **{f"记录\\{n.upper()}": files[n] for n in (*names[:10], names[-1])}},
-                   zipfile.ZIP_STORED)
-    answer = world.deliver("honest", first)
+    first = make_zip({"记录/": b"", "记录/.DS_Store": b"x", "__MACOSX/记录/._1.gzcert": b"x",
+                      **{f"记录\\{n.upper()}": files[n] for n in (*names[:10], names[-1])}},
+                     zipfile.ZIP_STORED)
+    answer = world.deliver_loan_records("honest", first)
     check("a first part, as desktops pack it, says where to continue",
           result(answer) == "gap" and held(answer) == {loan.handle: 10}, answer)
     second = piped_by_info_zip(world.folder / "证书", {name: files[name] for name in names[10:]})
-    answer = world.deliver("honest", second)
+    answer = world.deliver_loan_records("honest", second)
     check("all 36 entries are whole", answer == (200, {
         "result": "whole", "as_of": "2026-10-01", "matters": [{"matter": loan.handle, "seq": 36}]}),
           answer)
-    check("repeats change nothing",
-          world.deliver("honest", second) == world.deliver("honest", files) == answer)
+    check("repeats change nothing", world.deliver_loan_records(
+        "honest", second) == world.deliver_loan_records("honest", files) == answer)
     shown = records_of(world, "honest")
     check("the result is green, with one count for the other kinds",
           (shown["words"], shown["is_green"], shown["other_entries"])
@@ -125,14 +126,14 @@ def check_honest(world, loan):
 
 def check_privacy(world, zips):
     path = f"cases/{BANK}/honest/deliveries.zip"
-    with zipfile.ZipFile(io.BytesIO(world.desk("judge", path)[1])) as archive:
+    with zipfile.ZipFile(io.BytesIO(world.call_as_staff("judge", path)[1])) as archive:
         check("the judge downloads the ZIPs as they came",
               [archive.read(name) for name in archive.namelist()] == zips, archive.namelist())
     check("a clerk and another court's judge do not",
-          [world.desk(user, path)[0] for user in ("clerk", "stranger")] == [403, 404])
+          [world.call_as_staff(user, path)[0] for user in ("clerk", "stranger")] == [403, 404])
     check("nor does a clerk who knows the digest",
-          world.desk("clerk", f"filings/{BANK}/honest/files/{sm3(zips[0])}")[0] == 404)
-    lines = world.desk("auditor", "log", {"action": "desk.rule"})[1]["lines"]
+          world.call_as_staff("clerk", f"filings/{BANK}/honest/files/{sm3(zips[0])}")[0] == 404)
+    lines = world.call_as_staff("auditor", "log", {"action": "desk.rule"})[1]["lines"]
     check("the download is audited", "下载贷款全部记录的证书" in str(lines), lines)
     listed = file_list(world, "honest")
     check("the file list has no delivery",
@@ -144,25 +145,27 @@ def check_privacy(world, zips):
 
 def check_left_out_and_hidden(world, loan):
     repayment = loan.entries[27]
-    answer = world.deliver("hiding", [e for e in loan.entries if e is not repayment])
+    answer = world.deliver_loan_records("hiding", [e for e in loan.entries if e is not repayment])
     check("a repayment that is left out is a gap", result(answer) == "gap" and
           held(answer) == {loan.handle: 27} and
           records_of(world, "hiding")["words"] == "缺少第28条记录", answer)
-    answer = world.deliver("hiding", {"28.gzcert": world.writer.certificate(repayment, ())})
+    answer = world.deliver_loan_records("hiding",
+                                        {"28.gzcert": world.writer.certificate(repayment, ())})
     check("one that discloses nothing is withheld", result(answer) == "withheld" and
           records_of(world, "hiding")["words"] == "第28条记录未披露内容", answer)
-    check("its disclosure cures that", result(world.deliver("hiding", [repayment])) == "whole")
+    check("its disclosure cures that",
+          result(world.deliver_loan_records("hiding", [repayment])) == "whole")
     correction = loan.add(CORRECTION, {"corrects": "E1", "field": "还本金额", "value": "1.00"},
                           repayment)
     world.writer.publish()
     until(lambda: noted_results(world, "hiding")[-1] == "stale")
-    answer = world.deliver("hiding", {
+    answer = world.deliver_loan_records("hiding", {
         "37.gzcert": world.writer.certificate(correction, ("corrects", "field"))})
     check("a correction without its value is withheld", result(answer) == "withheld", answer)
     secret = loan.add(CORRECTION, {"corrects": "E1", "field": "payer.account", "value": "1"},
                       repayment)
     world.writer.publish()
-    answer = world.deliver("hiding", {
+    answer = world.deliver_loan_records("hiding", {
         "37.gzcert": world.writer.certificate(correction),
         "38.gzcert": world.writer.certificate(secret, ("corrects", "field"))})
     check("unless the court may not see the field", result(answer) == "whole", answer)
@@ -170,18 +173,18 @@ def check_left_out_and_hidden(world, loan):
 
 def check_replaced(world, loan, other):
     log, forged = world.writer, loan.fork(27)
-    answer = world.deliver("forging", {
-        **log.files(forged.entries),
+    answer = world.deliver_loan_records("forging", {
+        **log.certificate_files(forged.entries),
         f"{loan.handle}-27.gzcert": log.certificate(forged.entries[-1], is_redated=True)})
     check("an old tally under a new checkpoint keeps its day",
           (result(answer), answer[1]["as_of"]) == ("stale", "2026-08-07"), answer)
-    answer = world.deliver("forging", [forged.tally()])
+    answer = world.deliver_loan_records("forging", [forged.add_chain_end_marker()])
     shown = records_of(world, "forging")
     check("a replaced repayment leaves an uncovered period", result(answer) == "whole" and
           (shown["entries"], shown["is_green"], shown["uncovered"]) ==
           (28, False, [{"from": "2026-08-07", "to": "2026-10-01", "days": 55}]), shown)
 
-    borrower, saved = world.served_borrower("forging"), log.certificate(loan.entries[27])
+    borrower, saved = world.serve_and_sign_in_borrower("forging"), log.certificate(loan.entries[27])
     exhibit = {"name": "还款的存证证书", "text": "8月10日已还5万元"}
     for what, file, word in (
             ("another loan's", log.certificate(other.entries[27]), "不是原告关于本案贷款的记录"),
@@ -192,14 +195,15 @@ def check_replaced(world, loan, other):
     number = borrower.submit("hand_in", saved, **exhibit)[1]["number"]
     until(lambda: noted_results(world, "forging")[-1] == "contradicted")
     until(lambda: borrower.get(f"papers/{number}/certificate")[0] == 200)
-    archive = archive_of(borrower.get("suit/case.html")[1])
+    archive = open_embedded_archive(borrower.get("suit/case.html")[1])
     check("he can read it again, also in the case file and the report",
           borrower.get(f"papers/{number}/file")[1] == saved and
           any(archive.read(name) == saved for name in archive.namelist()
               if name.endswith("还款的存证证书.gzcert")) and
           borrower.get("suit/report.pdf")[0] == 200)
-    world.desk("clerk", f"cases/{BANK}/forging/defendants/2", {"act": "forward", "paper": number})
-    sent = next(e for e in status(world.plaintiff, "forging")["docket"]
+    world.call_as_staff("clerk", f"cases/{BANK}/forging/defendants/2",
+                        {"act": "forward", "paper": number})
+    sent = next(e for e in filing_status(world.plaintiff, "forging")["docket"]
                 if e["code"] == "party_evidence")
     names = [f["name"] for f in sent["files"]]
     check("the plaintiff gets it under a name of its own", len(set(names)) == 3 and
@@ -207,66 +211,69 @@ def check_replaced(world, loan, other):
     check("and the file list too", any(i["sm3"] == sm3(saved) and i["name"].endswith(".gzcert")
                                        for i in file_list(world, "forging")))
     check("the contradiction is permanent",
-          result(world.deliver("forging", loan.entries)) == "contradicted")
+          result(world.deliver_loan_records("forging", loan.entries)) == "contradicted")
 
 
 def check_joined(world, loan):
-    joined = Matter(world.writer, loan.contract_no)
+    joined = LoanEntryChain(world.writer, loan.contract_no)
     for _ in range(3):
         joined.add("identity.check")
-    answer = world.deliver("honest", joined.entries)
+    answer = world.deliver_loan_records("honest", joined.entries)
     check("a matter that no tally names does not belong", is_refused(answer, 400, "不属于本案"))
-    answer = world.deliver("honest", [loan.tally(joined), *joined.entries[:2]])
+    answer = world.deliver_loan_records("honest",
+                                        [loan.add_chain_end_marker(joined), *joined.entries[:2]])
     check("a joined matter without its last entry is a gap", result(answer) == "gap" and
           held(answer) == {loan.handle: 37, joined.handle: 2}, answer)
     check("its numbers do not conflict with the head's",
-          result(world.deliver("honest", joined.entries[2:])) == "whole")
+          result(world.deliver_loan_records("honest", joined.entries[2:])) == "whole")
     return joined
 
 
 def check_restore_and_lag(world, loan, joined):
-    lost = loan.tally(joined)
+    lost = loan.add_chain_end_marker(joined)
     world.writer.publish()
-    world.plaintiff = restore_older_copy(world,
-                                         lambda filer: world.deliver("honest", [lost], filer))
-    answer = world.deliver("honest", [loan.tally(joined)])
+    world.plaintiff = restore_older_backup(
+        world, lambda filer: world.deliver_loan_records("honest", [lost], filer))
+    answer = world.deliver_loan_records("honest", [loan.add_chain_end_marker(joined)])
     check("a restored court asks for what it has lost", held(answer)[loan.handle] == 37, answer)
-    check("and is whole with it", result(world.deliver("honest", [lost])) == "whole")
+    check("and is whole with it", result(world.deliver_loan_records("honest", [lost])) == "whole")
     world.stop("court-high")  # the platform copies the log from this witness
-    ahead = [loan.tally(joined)]
-    answer = world.deliver("honest", ahead)
+    ahead = [loan.add_chain_end_marker(joined)]
+    answer = world.deliver_loan_records("honest", ahead)
     check("an entry beyond the court's copy is put off", is_refused(answer, 503, "尚未同步"),
           answer)
     world.start("court-high")
-    until(lambda: result(world.deliver("honest", ahead)) == "whole")
+    until(lambda: result(world.deliver_loan_records("honest", ahead)) == "whole")
 
 
 def check_evidence(world, loan):
     """The bank's own further evidence contradicts its delivery, and the bank replaces the item."""
-    world.deliver("showing", loan.entries)
-    note = loan.fork(27).add("evidence.note", {"file/1": original("说明.pdf", PDF)})
+    world.deliver_loan_records("showing", loan.entries)
+    note = loan.fork(27).add("evidence.note", {"file/1": original_file_metadata("说明.pdf", PDF)})
     world.writer.publish()
     certificate = world.writer.certificate(note)
     world.plaintiff.put(certificate)
     later = {"kind": "supplement", "court": COURT, "about": "showing"}
     world.commands.act("clerk", "supplement", "showing", "--reason", "claims_unclear")
-    world.plaintiff.post({**later, "reference": "S1", "evidence": [item(3, PDF, certificate)]})
+    world.plaintiff.post({**later, "reference": "S1",
+                          "evidence": [evidence_item(3, PDF, certificate)]})
     until(lambda: noted_results(world, "showing")[-1] == "contradicted")
     world.commands.act("clerk", "supplement", "showing", "--reason", "claims_unclear")
-    replaced = world.plaintiff.post({**later, "reference": "S2", "evidence": [item(3, PDF)]})
+    replaced = world.plaintiff.post({**later, "reference": "S2",
+                                     "evidence": [evidence_item(3, PDF)]})
     check("a contradiction by evidence outlasts the item", replaced[0].get("status") and
-          result(world.deliver("showing", loan.entries)) == "contradicted", replaced)
+          result(world.deliver_loan_records("showing", loan.entries)) == "contradicted", replaced)
 
 
 def check_ageing(world, loan):
     world.case_number("hiding")
-    world.enter_step("judge", "hiding", "dismissed", PDF + b"%ruling")
-    answer = world.deliver("hiding", loan.entries[:1])
+    world.add_docket_entry("judge", "hiding", "dismissed", PDF + b"%ruling")
+    answer = world.deliver_loan_records("hiding", loan.entries[:1])
     check("a decided suit takes no delivery", answer[0] == 409, answer)
-    world.go_to("10-09")
+    world.advance_to_day("10-09")
     check("the records are whole on the eighth day", records_of(world, "honest")["is_green"])
-    world.go_to("10-10")
-    world.sue("later", loan)  # wakes the platform's jobs
+    world.advance_to_day("10-10")
+    world.file_suit("later", loan)  # wakes the platform's jobs
     until(lambda: noted_results(world, "honest")[-1] == "stale")
     check("and stale on the ninth, unless the suit is decided",
           [records_of(world, r)["result"] for r in ("honest", "hiding")] == ["stale", "whole"])
@@ -276,19 +283,19 @@ def check_backup(world):
     """The court gets new master keys, and later comes back from a backup in another folder."""
     def holdings():
         world.staff = {}
-        case = world.desk("judge", f"cases/{BANK}/forging")[1]
-        packed = world.desk("judge", f"cases/{BANK}/forging/deliveries.zip")[1]
+        case = world.call_as_staff("judge", f"cases/{BANK}/forging")[1]
+        packed = world.call_as_staff("judge", f"cases/{BANK}/forging/deliveries.zip")[1]
         with zipfile.ZipFile(io.BytesIO(packed)) as archive:
             return case["records"], [archive.read(name) for name in archive.namelist()]
 
     config, new, before = world.place / "platform.yaml", world.folder / "restored", holdings()
     world.stop("court")
     with open(config, "a", encoding="utf-8") as file:
-        file.write(f"backup_keys: ['{make_key(world, 'safe')}']\n")
+        file.write(f"backup_keys: ['{make_backup_key(world, 'safe')}']\n")
     done = run("make-master", "--replace", "--config", config, "--by", "管理员")
     assert done.returncode == 0, done
-    world.open_court()
-    made = answer_of("court", "backup", "--to", world.folder / "shelf", "--config", config)
+    world.start_platform()
+    made = run_for_json("court", "backup", "--to", world.folder / "shelf", "--config", config)
     world.stop("court")
     done = restore(world, made["file"], new)
     assert done.returncode == 0, done
@@ -302,15 +309,15 @@ def check_backup(world):
 
 def main():
     with DishonestBank() as world:
-        log = world.start_log()
+        log = world.start_evidence_log()
         loans = {name: example_loan(log, f"HT-{name}")
                  for name in ("honest", "hiding", "forging", "showing")}
         honest, hiding, forging, showing = loans.values()
         world.start_court()
-        world.live_through_default(loans.values(), repaying=loans.values())
+        world.simulate_default_period(loans.values(), repaying_loans=loans.values())
         for reference, loan in loans.items():
-            loan.tally()
-            world.sue(reference, loan, batch="sandbox:accept" if loan is not showing else "B")
+            loan.add_chain_end_marker()
+            world.file_suit(reference, loan, batch="sandbox:accept" if loan is not showing else "B")
         world.case_number("honest")
         check("the rules announce deliveries",
               world.plaintiff.get("/v1/policy")[2]["takes_records"])

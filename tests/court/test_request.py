@@ -3,8 +3,10 @@
 the two the judge names, and its filer hears of it."""
 
 from support.consortium import Checks
-from support.court.court_client import COURT, PDF, Platform, document, party, sm3, suit
-from support.court.court_commands import RULING, CaseSystem, Desk, configure_case_system, status
+from support.court.court_client import (
+    COURT, PDF, CourtPlatform, build_filing, filing_document, filing_party, sm3)
+from support.court.court_commands import (
+    RULING, CourtCommands, SandboxCaseSystem, configure_case_system, filing_status)
 from support.waiting import until
 
 check = Checks()
@@ -12,15 +14,16 @@ check = Checks()
 
 def registered(filer, desk, reference, number):
     """A suit with its case number."""
-    filer.post(suit(reference, participants=[party("plaintiff", "91379999MA00000016"),
-                                             party("defendant", number)]))
+    filer.post(build_filing(reference,
+                            participants=[filing_party("plaintiff", "91379999MA00000016"),
+                                          filing_party("defendant", number)]))
     desk.act("clerk", "accept", reference)
     return until(lambda: (s := filer.get(f"/v1/filings/{reference}")[2]).get("case_number") and s)
 
 
 def withdrawal(filer, about, number=1):
     line = {"reference": f"{about}-C{number}", "kind": "withdrawal", "court": COURT, "about": about,
-            "documents": [document("withdrawal_request", PDF)]}
+            "documents": [filing_document("withdrawal_request", PDF)]}
     return filer.post(line)[0]["status"]
 
 
@@ -28,7 +31,7 @@ def granted(filer, desk, ruling):
     registered(filer, desk, "W1", "92379999MA00000026")
     asked = withdrawal(filer, "W1")
     check("a withdrawal of a registered suit waits for the ruling",
-          (asked["state"], "accept_by" in asked, status(filer, "W1")["state"])
+          (asked["state"], "accept_by" in asked, filing_status(filer, "W1")["state"])
           == ("received", False, "accepted"), asked)
     check("the desk lists it", [s["reference"] for s in desk.act("judge", "list")]
           == ["B1", "W1-C1"])
@@ -37,9 +40,9 @@ def granted(filer, desk, ruling):
         ["transfer", "W1-C1", "--to", "鲁9903"], ["grant", "W1-C1", "--ruling", ruling])]
           == [1] * 4)
     check("nor a judge without a ruling", desk.act("judge", "grant", "W1-C1") == 1
-          and status(filer, "W1-C1") == asked)
+          and filing_status(filer, "W1-C1") == asked)
     desk.act("judge", "withdraw", "W1", "--ruling", ruling)
-    own, whole = status(filer, "W1-C1"), status(filer, "W1")
+    own, whole = filing_status(filer, "W1-C1"), filing_status(filer, "W1")
     check("the ruling on the suit grants it", (own["state"], whole["state"])
           == ("accepted", "withdrawn") and own["version"] > asked["version"], (own, whole))
     check("both have the ruling", all(s["docket"][-1]["by"] == "judge" and
@@ -51,7 +54,7 @@ def refused(filer, desk, ruling):
     registered(filer, desk, "W2", "92379999MA00000034")
     withdrawal(filer, "W2")
     desk.act("judge", "refuse", "W2-C1", "--ruling", ruling)
-    own, whole = status(filer, "W2-C1"), status(filer, "W2")
+    own, whole = filing_status(filer, "W2-C1"), filing_status(filer, "W2")
     check("a refused withdrawal leaves the suit where it was", (own["state"], whole["state"])
           == ("refused", "accepted"), (own, whole))
     check("and the suit's docket says so", whole["docket"][-1]["code"] == "notice"
@@ -59,7 +62,7 @@ def refused(filer, desk, ruling):
     check("it is ruled on once", desk.act("judge", "grant", "W2-C1", "--ruling", ruling) == 1)
     withdrawal(filer, "W2", 2)
     desk.act("judge", "grant", "W2-C2", "--ruling", ruling)
-    check("a second one is granted by its own name", [status(filer, r)["state"] for r in
+    check("a second one is granted by its own name", [filing_status(filer, r)["state"] for r in
                                                       ("W2-C1", "W2-C2", "W2")]
           == ["refused", "accepted", "withdrawn"])
 
@@ -68,7 +71,7 @@ def notice(chain, filer, desk):
     """This case system gives the number without a paper, so the clerk uploads it."""
     paper = chain.folder / "notice.pdf"
     paper.write_bytes(PDF + b"% notice\n")
-    filer.post(suit("N1", subject=["JJ-N1"]))
+    filer.post(build_filing("N1", subject=["JJ-N1"]))
     check("no notice before the number", desk.act("clerk", "notice", "N1", "--file", paper) == 1)
     given = registered(filer, desk, "N2", "92379999MA00000069")
     check("the number comes without a paper", not any(e.get("files") for e in given["docket"]
@@ -81,7 +84,7 @@ def notice(chain, filer, desk):
     seen_long_ago = ("clerk", "notice", "N2", "--file", paper, "--version", "1")
     desk.act(*seen_long_ago)
     check("a second clerk who saw the same does not send it again", desk.act(*seen_long_ago) == 1)
-    entry = status(filer, "N2")["docket"][-1]
+    entry = filing_status(filer, "N2")["docket"][-1]
     check("until he has uploaded it, and the filer gets it", entry["code"] == "notice"
           and filer.get(f"/v1/files/{entry['files'][0]['sm3']}")[2] == paper.read_bytes()
           and "N2" not in [s["reference"] for s in desk.act("clerk", "list", "notice")], entry)
@@ -92,34 +95,34 @@ def ruled_elsewhere(chain, filer, desk):
     registered(filer, desk, "W4", "92379999MA0000005X")
     withdrawal(filer, "W4")
     configure_case_system(chain, court_step_s=1)
-    ended = until(lambda: (s := status(filer, "W4"))["state"] == "withdrawn" and s)
-    check("a ruling that the case system tells of grants it too",
-          ended and status(filer, "W4-C1")["state"] == "accepted", status(filer, "W4"))
+    ended = until(lambda: (s := filing_status(filer, "W4"))["state"] == "withdrawn" and s)
+    check("a ruling that the case system tells of grants it too", ended
+          and filing_status(filer, "W4-C1")["state"] == "accepted", filing_status(filer, "W4"))
 
 
 def before_acceptance(filer):
-    filer.post(suit("W3", participants=[party("plaintiff", "91379999MA00000016"),
-                                        party("defendant", "92379999MA00000042")]))
+    filer.post(build_filing("W3", participants=[filing_party("plaintiff", "91379999MA00000016"),
+                                                filing_party("defendant", "92379999MA00000042")]))
     check("before acceptance it takes effect at once", withdrawal(filer, "W3")["state"]
-          == "accepted" and status(filer, "W3")["state"] == "withdrawn")
+          == "accepted" and filing_status(filer, "W3")["state"] == "withdrawn")
 
 
 def main():
-    with Platform() as chain:
-        CaseSystem(chain, 2)
+    with CourtPlatform() as chain:
+        SandboxCaseSystem(chain, 2)
         configure_case_system(chain, court_step_s=0, fate="withdrawn")
         chain.start_all()
-        filer, desk = chain.open_court(), Desk(chain)
+        filer, desk = chain.start_platform(), CourtCommands(chain)
         ruling = chain.folder / "ruling.pdf"
         ruling.write_bytes(RULING)
-        filer.post(suit("B1", batch="sandbox:life"))
+        filer.post(build_filing("B1", batch="sandbox:life"))
         granted(filer, desk, ruling)
         refused(filer, desk, ruling)
         before_acceptance(filer)
         notice(chain, filer, desk)
         ruled_elsewhere(chain, filer, desk)
         check("outside a sandbox a batch is only a label",
-              status(filer, "B1")["state"] == "received")
+              filing_status(filer, "B1")["state"] == "received")
         chain.kill("cases")
         check("it stops when asked", set(chain.stop_all()) == {0})
     check.finish()

@@ -2,12 +2,13 @@
 """The court takes the plaintiff's opinion on a forwarded exhibit and its reply to a challenge of
 jurisdiction without a ruling, and shows each beside the defendant's paper."""
 from support.consortium import Checks
-from support.court.court_client import COURT, PDF, Platform, document, item, sm3
-from support.court.court_commands import status
-from support.court.court_restore import Pages
-from support.court.party_case import GUARANTOR, Case, day
-from support.documents.self_checking import archive_of
-from support.party import PHOTO
+from support.court.court_client import (
+    COURT, PDF, CourtPlatform, evidence_item, filing_document, sm3)
+from support.court.court_commands import filing_status
+from support.court.court_restore import CourtPageClient
+from support.court.registered_suit import GUARANTOR, RegisteredSuit, date_in_days
+from support.defendant_portal import PHOTO
+from support.documents.self_checking_html import open_embedded_archive
 
 check = Checks()
 CASE = "cases/ccb.sd/S"
@@ -20,7 +21,8 @@ DENIED = {**EXHIBIT, **ADMITTED, "relevance": "denied", "text": "该款项归还
 
 def line(kind, *responses, reference="X", **more):
     return {"reference": reference, "kind": kind, "court": COURT, "about": "S",
-            "documents": [document(kind, DOCUMENTS[kind])], "responses": list(responses), **more}
+            "documents": [filing_document(kind, DOCUMENTS[kind])], "responses": list(responses),
+            **more}
 
 
 def check_defects(case):
@@ -46,11 +48,12 @@ def check_defects(case):
             ("a stance in a reply",
              line(REPLY, {**CHALLENGE, "text": "驳回", "legality": "denied"}),
              "/responses/0/legality", "unknown_member"),
-            ("evidence in a response", line(OPINION, DENIED, evidence=[item(1, case.contract)]),
-             "/evidence", "unknown_member"),
-            ("responses in another kind",
-             {**line(OPINION, DENIED), "kind": "amendment",
-              "documents": [document("amendment_request", PDF)]}, "/responses", "unknown_member")]:
+            ("evidence in a response",
+             line(OPINION, DENIED, evidence=[evidence_item(1, case.contract)]), "/evidence",
+             "unknown_member"), ("responses in another kind",
+                                 {**line(OPINION, DENIED), "kind": "amendment",
+                                  "documents": [filing_document("amendment_request", PDF)]},
+                                 "/responses", "unknown_member")]:
         [result] = case.filer.post(filing)
         found = [(e["pointer"], e["code"]) for e in result.get("errors", [])]
         check(f"refused: {what}", found == [(pointer, code)], result)
@@ -66,11 +69,11 @@ def check_taking(case, keeper):
         line(REPLY, {**CHALLENGE, "text": "合同约定由本院管辖"}, reference="R"))
     check("both are on file at once", [r["status"]["state"] for r in results] == ["accepted"] * 2,
           results)
-    suit = status(case.filer, "S")
+    suit = filing_status(case.filer, "S")
     check("the docket names the papers, and has none of the words",
           [(e["code"], e["responds_to"]) for e in suit["docket"] if "responds_to" in e]
           == [(OPINION, [EXHIBIT]), (REPLY, [CHALLENGE])] and "另一笔" not in str(suit), suit)
-    judge = Pages(case.desk_port, "judge")
+    judge = CourtPageClient(case.desk_port, "judge")
     requests = judge.ask("GET", CASE)[1]["requests"]
     check("the judge has nothing to rule on",
           [(r["state_label"], r["acts"]) for r in requests] == [("已入卷", [])] * 2, requests)
@@ -86,10 +89,10 @@ def check_taking(case, keeper):
     check("and so does the judge", responses_of(parties[0]["papers"]) == own
           and responses_of(exhibits) == {1: own[1]}, (parties, exhibits))
 
-    guarantor = case.page.visitor(case.number, GUARANTOR)
+    guarantor = case.page.sign_in_defendant(case.number, GUARANTOR)
     address = f"suit/papers/{sm3(DOCUMENTS[OPINION])}"
     before = guarantor.get(address)[0]
-    case.enter_step("clerk", "served", party=3)
+    case.add_docket_entry("clerk", "served", party=3)
     guarantor.submit("hand_in", PHOTO, name="收条", text="已还款")
     check("another defendant reads it once she is served, but not beside her own paper 1",
           before != 200 and guarantor.get(address)[1] == DOCUMENTS[OPINION]
@@ -104,14 +107,14 @@ def check_taking(case, keeper):
 def check_withheld(case, keeper, guarantor):
     """One document responds to her shared exhibit and to one of the shop's that is withheld."""
     content = PDF + b"%both"
-    case.act("clerk", 3, "forward", paper=1)
-    case.act("clerk", 2, "forward", paper=UNSENT["paper"], is_shared=False)
+    case.post_defendant_action("clerk", 3, "forward", paper=1)
+    case.post_defendant_action("clerk", 2, "forward", paper=UNSENT["paper"], is_shared=False)
     case.filer.put(content)
     case.filer.post(line(OPINION, {**UNSENT, **ADMITTED}, {**DENIED, "party": 3}, reference="O3",
-                         documents=[document(OPINION, content)]))
+                         documents=[filing_document(OPINION, content)]))
 
     def ways_to_read(visitor):
-        archive = archive_of(visitor.get("suit/case.html")[1])
+        archive = open_embedded_archive(visitor.get("suit/case.html")[1])
         return [visitor.get(f"suit/papers/{sm3(content)}")[0] == 200,
                 sm3(content) in str(visitor.get("suit")[1]),
                 sm3(content) in str(visitor.get("papers")[1]),
@@ -121,21 +124,22 @@ def check_withheld(case, keeper, guarantor):
           not any(ways_to_read(guarantor)) and all(ways_to_read(keeper)), ways_to_read(guarantor))
     check("she still reads the opinion on her own exhibit",
           responses_of(guarantor.get("papers")[1]["papers"])[1]["text"] == DENIED["text"])
-    case.act("clerk", 2, "share", paper=UNSENT["paper"], is_shared=True)
+    case.post_defendant_action("clerk", 2, "share", paper=UNSENT["paper"], is_shared=True)
     check("and the whole document once the clerk shares the exhibit", all(ways_to_read(guarantor)))
 
 
 def main():
-    with Platform() as chain:
-        case = Case(chain)
-        case.enter_step("clerk", "served", party=2)
-        keeper = case.keeper()
+    with CourtPlatform() as chain:
+        case = RegisteredSuit(chain)
+        case.add_docket_entry("clerk", "served", party=2)
+        keeper = case.sign_in_shopkeeper()
         keeper.submit("hand_in", PHOTO, name="转账截图", text="已还款")
         keeper.submit("challenge", text="应由被告住所地法院管辖")
-        unsent = case.act("clerk", 2, "hand_in", PDF, on=day(0), name="收条")
+        unsent = case.post_defendant_action("clerk", 2, "hand_in", PDF, on=date_in_days(0),
+                                            name="收条")
         assert unsent[1]["paper"] == UNSENT["paper"], unsent
         for paper in (EXHIBIT, CHALLENGE):
-            case.act("clerk", 2, "forward", paper=paper["paper"])
+            case.post_defendant_action("clerk", 2, "forward", paper=paper["paper"])
         for content in DOCUMENTS.values():
             case.filer.put(content)
         check_defects(case)

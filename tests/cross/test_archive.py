@@ -15,7 +15,7 @@ from PIL import Image, ImageDraw, ImageFont
 
 from support.consortium import SKIPPED, Checks, Consortium, count, rows, run
 from support.hsm_token import MODULE, make_token, use_token
-from support.services.message_sinks import ChatSink, make_tls, write_secret
+from support.services.message_sinks import MockChatServer, make_tls_context, write_secret_file
 
 from old_system import NAMESPACES, OldSystem, call, fetch_parts
 
@@ -127,8 +127,8 @@ def check_messages(check, system, bank):
     names = socket.socket(type=socket.SOCK_DGRAM)
     names.bind(("127.0.0.1", 53))
     threading.Thread(target=answer_names, args=[names], daemon=True).start()
-    chat = ChatSink(make_tls(bank, f"DNS:{CHAT_HOST}"))
-    write_secret(bank / "chat", chat.url("wecom").replace("127.0.0.1", CHAT_HOST))
+    chat = MockChatServer(make_tls_context(bank, f"DNS:{CHAT_HOST}"))
+    write_secret_file(bank / "chat", chat.url("wecom").replace("127.0.0.1", CHAT_HOST))
     config = bank / "with-chat.yaml"
     config.write_text((bank / "config.yaml").read_text() + "chat_url_file: chat\n"
                       "pages_port: 18087\npages_url: https://suits.example/\n")

@@ -5,7 +5,8 @@ import functools
 import re
 
 from support.consortium import ROOT, Checks, run
-from support.install.manual import PRODUCTION, WITNESSED, read_manual, read_pages
+from support.install.manual_steps import (
+    PRODUCTION, WITNESSED, read_manual_steps, read_markdown_pages)
 
 CALL = re.compile(r"(?:^|[;&(] ?|do\s)guzheng ((?:[a-z][a-z-]*(?: |$))+)([^;&|>)\n]*)", re.M)
 FLAG = re.compile(r"(?<!\S)--[a-z-]+")
@@ -42,7 +43,7 @@ def lines_in_blocks(text, language):
 
 def is_refused(pages):
     try:
-        read_manual(pages, WITNESSED)
+        read_manual_steps(pages, WITNESSED)
     except ValueError:
         return True
     return False
@@ -57,9 +58,9 @@ def is_there(link, linking):
 
 
 def main():
-    check, pages = Checks(), read_pages(FOLDER)
+    check, pages = Checks(), read_markdown_pages(FOLDER)
     text = "".join(pages.values())
-    played = "\n".join(step.command for step in read_manual(pages, WITNESSED + PRODUCTION))
+    played = "\n".join(step.command for step in read_manual_steps(pages, WITNESSED + PRODUCTION))
     commands = f"{played}\n{lines_in_blocks(text, 'sh')}{lines_in_blocks(text, 'shell-session')}"
     check("a step that the campaign would leave out is refused",
           is_refused({**pages, "new": "## New\n```console\nbank$ guzheng status\n```\n"}))

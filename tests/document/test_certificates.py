@@ -7,7 +7,7 @@ import tempfile
 import time
 from pathlib import Path
 
-from support.documents.electronic_seal import Seal
+from support.documents.electronic_seal import ElectronicSeal
 from support.signed_pdf import KEYS, Authority, cms, openssl, plain_pdf, sign
 from support.time_authority import TimeAuthority
 
@@ -253,10 +253,10 @@ def seals(w):
     authority, stranger = Authority(FOLDER / "sm2", "sm2"), Authority(FOLDER / "other", "sm2")
     (w.roots / "sm2.pem").write_bytes(authority.root.read_bytes())
     holder, other, maker = (authority.person(n) for n in ("某公司", "另一公司", "制章机构"))
-    good = Seal(holder, maker)
+    good = ElectronicSeal(holder, maker)
 
     def says(what, state, word, seal=good, **how):
-        pdf = sign(plain_pdf(), None, signature=lambda covered: seal.put(covered, **how))
+        pdf = sign(plain_pdf(), None, signature=lambda covered: seal.sign(covered, **how))
         got = w.result(pdf)
         check("a seal " + what, got[0] == state and (word in got[6] if word else got[6] == ""), got)
         return pdf, got
@@ -266,13 +266,16 @@ def seals(w):
     got = w.result(pdf.replace(b"A contract", b"B contract"))
     check("the file was changed", got[0] == "无效" and "改动" in got[6], got)
     says("whose digest begins with the signer's identity", GOOD, "", with_identity=True)
-    says("that names its holder by a digest", GOOD, "", Seal(holder, maker, by_digest=True))
-    says("of GM/T 0031", GOOD, "", Seal(holder, maker, is_old=True))
+    says("that names its holder by a digest", GOOD, "",
+         ElectronicSeal(holder, maker, by_digest=True))
+    says("of GM/T 0031", GOOD, "", ElectronicSeal(holder, maker, is_old=True))
     says("of somebody else", "无效", "使用人", by=other)
-    says("that had expired", BAD, "有效期", Seal(holder, maker, years=("2019", "2021")))
-    says("by a maker whom nobody trusts", BAD, "制作者", Seal(holder, stranger.person("制章")))
-    says("by a holder whom nobody trusts", BAD, "根证书", Seal(stranger.person("外人"), maker))
-    forged = Seal(holder, maker)
+    says("that had expired", BAD, "有效期", ElectronicSeal(holder, maker, years=("2019", "2021")))
+    says("by a maker whom nobody trusts", BAD, "制作者",
+         ElectronicSeal(holder, stranger.person("制章")))
+    says("by a holder whom nobody trusts", BAD, "根证书",
+         ElectronicSeal(stranger.person("外人"), maker))
+    forged = ElectronicSeal(holder, maker)
     forged.der = forged.der.replace(b"a picture", b"A picture")
     says("with another picture", "无效", "制作者", forged)
     forged.der = forged.der.replace(b"\x0c\x0f", b"\x13\x0f")  # its name is of another type

@@ -11,7 +11,7 @@ import zipfile
 from pathlib import Path
 from xml.etree import ElementTree
 
-from support.documents.unusual_characters import SAMPLES, misprinted, pdf_text
+from support.documents.unusual_characters import SAMPLES, misprinted_characters, pdf_text
 
 MAKER, FONTS, VECTORS = sys.argv[1], sys.argv[2], Path(sys.argv[3]) / "papers"
 NOTES = (VECTORS / "notes-2025-07.txt").read_text("utf-8").strip().replace("\n", "⏎")
@@ -219,12 +219,13 @@ def any_text(folder: Path) -> None:
 def separators(folder: Path) -> None:
     text = "⏎".join(SAMPLES).replace("x\ny", "x⏎y").replace("\r\n", "\r⏎")
     rows = [["T1", "", "民事起诉状"], ["D1", "事实", text]]
-    wrong = misprinted(pdf_text(Paper(folder, "complaint", rows).pdf.read_bytes()))
+    wrong = misprinted_characters(pdf_text(Paper(folder, "complaint", rows).pdf.read_bytes()))
     check("separators separate, and marks leave nothing", not wrong, wrong)
     run(MAKER, folder / "a.docx", folder / "a.complaint.txt")
     with zipfile.ZipFile(folder / "a.docx") as file:
         body = ElementTree.fromstring(file.read("word/document.xml"))
-    wrong = misprinted("\n".join("".join(p.itertext()) for p in body.iterfind(".//{*}p")))
+    wrong = misprinted_characters("\n".join("".join(p.itertext())
+                                            for p in body.iterfind(".//{*}p")))
     check("so it is in Word", not wrong, wrong)
 
 

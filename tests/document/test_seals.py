@@ -8,7 +8,7 @@ import time
 from pathlib import Path
 
 from support.consortium import Checks
-from support.documents.electronic_seal import Seal
+from support.documents.electronic_seal import ElectronicSeal
 from support.signed_pdf import Authority, pdf_of, sign, stream, update
 
 TOOL = sys.argv[1]
@@ -54,7 +54,7 @@ class Office:
 
     def sealed(self, name="GM.sm2seal", **form):
         return sign(WITH_FIELD, None, sub_filter=name,
-                    signature=Seal(self.holder, self.maker, **form).put)
+                    signature=ElectronicSeal(self.holder, self.maker, **form).sign)
 
 
 def check_names(office):
@@ -79,10 +79,10 @@ def check_forms(office):
     for what, form in [("the form of 2014", {"is_old": True}),
                        ("signatures as r and s", {"is_raw": True}),
                        ("both", {"is_old": True, "is_raw": True})]:
-        seal = Seal(office.holder, office.maker, **form)
-        office.finds(what, sign(PAPER, None, signature=seal.put), "有效")
+        seal = ElectronicSeal(office.holder, office.maker, **form)
+        office.finds(what, sign(PAPER, None, signature=seal.sign), "有效")
         seal.der = seal.der.replace(b"a picture", b"A picture")
-        office.finds("with another picture", sign(PAPER, None, signature=seal.put), "无效",
+        office.finds("with another picture", sign(PAPER, None, signature=seal.sign), "无效",
                      "制作者")
 
 

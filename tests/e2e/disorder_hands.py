@@ -2,7 +2,7 @@
 conditions, and has arrived when the last of them holds. So all lives wait together."""
 from types import SimpleNamespace
 
-from support.court.decisions import prefilled_values, sealed_pdf
+from support.court.judgment_files import draft_to_pdf, prefilled_values
 from support.evidence_client import Api
 from support.year.borrower import BANK, BORROWER, GUARANTOR
 from support.year.court_case import ENDS, SAYS, WORDS
@@ -130,12 +130,13 @@ class Hands:
     def type_terms(self, life, _step):
         """The form starts from the plan."""
         self.office.press_judged(life, "settlement", on_default=ALL_DUE, delay="照计",
-                                 **{"liable.2": "连带责任"} if GUARANTOR in life.parties else {})
+                                 **{"liable.2": "连带责任"} if GUARANTOR in life.party_names
+                                 else {})
 
     def request(self, life, step):
         trial = LateTrial(self.courts, life, step.on)
         liable = {f"liable.{trial.place_of(one)}": "连带责任"
-                  for one in life.parties if one != BORROWER}
+                  for one in life.party_names if one != BORROWER}
         self.office.move(life, "settlement", on_default=ALL_DUE, **liable)
         self.office.motion_review(life)
         yield lambda: any(entry["code"] == "settlement" for entry in self.docket(life))
@@ -151,7 +152,7 @@ class Hands:
             "reason": REASON, **members}, "proof/1")
 
     def enter_served(self, life, step):
-        self.enter(life, step, "served", party=life.parties[step.about])
+        self.enter(life, step, "served", party=life.party_names[step.about])
 
     def enter_effective(self, life, step):
         self.enter(life, step, "effective", until=str(step.until))
@@ -221,7 +222,7 @@ class Hands:
         """By the case system. The platform may pass over what it has already."""
         before = len(self.docket(life))
         if step.about:
-            says["who"] = life.parties.get(step.about, life.lender)
+            says["who"] = life.party_names.get(step.about, life.lender)
         LateTrial(self.courts, life, step.on).tell(WORDS.get(event, "生效"),
                                                    **SAYS.get(event, {}), **says)
         if not life.news(step.act, step.about):
@@ -240,7 +241,7 @@ class Hands:
         trial.judge.ask(f"cases/{trial.name}/docket", {
             "code": "jurisdiction_decided", "party": trial.place_of(BORROWER),
             "result": "rejected"}, "paper/1", ("裁定书.pdf", PAPER))
-        for party in {BANK, *life.parties} - {BORROWER}:
+        for party in {BANK, *life.party_names} - {BORROWER}:
             trial.enter("jurisdiction_ruled", party)
         yield lambda: self.is_at_bank(life)
 
@@ -275,7 +276,7 @@ class Hands:
         trial = LateTrial(self.courts, life, step.on)
         route, judge = f"cases/{trial.name}/mediation", trial.judge
         answers = {**prefilled_values(judge.ask(route)), "reason": "代承办法官出具"}
-        paper = sealed_pdf(judge.ask(f"{route}/draft", answers))
+        paper = draft_to_pdf(judge.ask(f"{route}/draft", answers))
         assert judge.ask(route, answers, "paper/1", ("调解书.pdf", paper))["is_compared"]
         yield lambda: self.is_at_bank(life)
 

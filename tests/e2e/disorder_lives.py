@@ -370,7 +370,7 @@ class Life(SuedLoan):
             self.people[GUARANTOR] = self.loan.guarantor
         if self.story == "namesakes":
             self.add_namesake()
-        self.live_until(START)
+        self.simulate_until(START)
         self.told, self.today, self.memory = [], START, Memory()
         self.plan = self.agree_plan() if "plan" in self.story or self.is_mediation else None
 
@@ -386,8 +386,8 @@ class Life(SuedLoan):
     def choose_months(self, _number):
         return random.Random(f"months/{self.plot}").choice([6, 12])
 
-    def choose_terms(self, _rng):
-        return super().choose_terms(random.Random(f"terms/{self.plot}"))
+    def choose_amount_and_method(self, _rng):
+        return super().choose_amount_and_method(random.Random(f"terms/{self.plot}"))
 
     def choose_guarantee(self, _number):
         if self.story == "namesakes":

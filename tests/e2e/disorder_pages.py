@@ -106,7 +106,7 @@ class Lists:
         self.cash = fen_of(staff["reviewer"].ask("reports?from=2000-01-01")["total"]["recovered"])
         self.todos = defaultdict(list)  # {handle or reference: [(role, row)]}
         for role in ("officer", "reviewer"):
-            for duty in staff[role].todos():
+            for duty in staff[role].todo_items():
                 self.todos[duty.get("loan") or duty.get("suit")].append((role, duty))
 
 
@@ -124,7 +124,8 @@ class Visitors:
         number, firm = life.people[party].id_number, life.loan.party.credit_code
         if number not in self.entered:
             firms = [firm] if party == BORROWER and firm else []
-            self.entered[number] = self.party_page.visitor(life.suit.number, number, firms)
+            self.entered[number] = self.party_page.sign_in_defendant(life.suit.number, number,
+                                                                     firms)
         return self.entered[number]
 
 
@@ -159,7 +160,7 @@ class Reader:
             facts.add_row("list", row)
             if row["result"] != "stop":
                 facts.demands["list"] = "a suit may be drafted"
-        parties = {name: party for party, name in life.parties.items()}
+        parties = {name: party for party, name in life.party_names.items()}
         for row in self.officer.ask(f"suits/{life.handle}/days")["rows"]:
             if row["who"] == "party" or row["code"] == "perform":
                 party = parties.get(row.get("party_name") or row.get("party"))
@@ -286,7 +287,7 @@ class Reader:
     def read_judge(self, facts, life):
         judge = self.courts.person(life, "judge")
         path = f"cases/{self.courts.name(life.suit.reference)}"
-        case, parties = judge.ask(path), {name: party for party, name in life.parties.items()}
+        case, parties = judge.ask(path), {name: party for party, name in life.party_names.items()}
         facts.add_day(facts.court_days, "judge", life.last_day_to_pay, None,
                       dig(case, "decision", "pay_until"))
         if not life.is_backed_out:  # the judge still reads what he has confirmed

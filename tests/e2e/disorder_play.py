@@ -6,7 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 from math import inf
 
 from support.consortium import Checks
-from support.loans.scripted_loan import Staff
+from support.loans.scripted_loan import StaffClient
 from support.waiting import until
 from support.year.simulation import SETTLED_S
 
@@ -32,7 +32,7 @@ class Play:
         self.world, self.patience_s, self.check = world, patience_s, Checks()
         self.everybody = with_twins(lives)
         self.lives = list(self.everybody)  # without those that could not go on
-        self.staff = {role: Staff(world.port, world.bank, role, role) for role in ROLES}
+        self.staff = {role: StaffClient(world.port, world.bank, role, role) for role in ROLES}
         hands = RouteHands()
         self.courts, self.phones = Courts(world, hands), Phones(world)
         self.office = Office(self.staff["officer"], self.staff["reviewer"], hands, lambda _: None)
@@ -143,7 +143,7 @@ class Play:
     # --- a day ------------------------------------------------------------------------------------
 
     def begin_day(self, today):
-        self.world.begin_day(today)
+        self.world.restart_on_day(today)
         until(lambda: self.world.chain.status()["clock_is_trusted"])
         self.office.today = today
         self.courts.begin_day(today, 1)
@@ -153,7 +153,7 @@ class Play:
         for person in self.staff.values():
             person.sign_in()
         if today == START:
-            self.world.load_night(self.lives, today)
+            self.world.submit_nightly_batch(self.lives, today)
             DaysWatch(self.staff["officer"]).find_handles(self.lives)
         for life in self.lives:
             for role in ("clerk", "judge") if life.steps[0].act == "file" else ():

@@ -139,7 +139,7 @@ const ledger = async () => {
   await isHeard(page)
 }
 
-// --- the pledges of tests/support/robots/menu_site.py --------------------------------------------------------
+// --- the pledges of tests/support/robots/pledge_site.py ------------------------------------------------------
 
 const pledges = async () => {
   for (const end of ['登录信息已过期', '权证号']) {

@@ -12,13 +12,13 @@ from typing import Any
 from urllib.parse import quote
 
 from support import schemas
-from support.bank.case_commands import run_with_input
+from support.bank.case_commands import run_with_stdin
 from support.consortium import free_ports, run
-from support.court.court_client import Key, signed
+from support.court.court_client import SigningKey, signed_headers
 from support.http_api.route_table import ROUTES, Route
 from support.page_client import PREFIXES
-from support.robots.fake_robot import PIXEL, FakeRobot, LocalConnection
-from support.suits.defendant_phones import PASSWORD
+from support.robots.fake_robot import PIXEL, FakeRobot, UnixHttpConnection
+from support.suits.defendant_phone_checks import PASSWORD
 from support.waiting import until
 
 Answer = tuple[int, str]
@@ -125,7 +125,7 @@ def send(places: dict[str, Any], door: str, method: str, target: str, body: Any,
     """Not by PageClient, because all interfaces get the same request with chosen headers."""
     at = places[door]
     connection = (http.client.HTTPConnection("127.0.0.1", at, timeout=120) if isinstance(at, int)
-                  else LocalConnection(at))
+                  else UnixHttpConnection(at))
     connection.request(method, target, body, headers)
     answer = connection.getresponse()
     content = answer.read()
@@ -141,7 +141,7 @@ class RouteClients:
         """Before anything else is added to the configurations."""
         self.chain, port = chain, free_ports(2)
         self.bank, self.court = chain.chain / "bank", chain.chain / "court-high"
-        self.filer = Key(chain.folder / "other.pem", "other.sd")
+        self.filer = SigningKey(chain.folder / "other.pem", "other.sd")
         self.things: dict[str, Any] = {"flow": "loan-ledger"}
         self.at = {"court": port, "calls": port + 1, "push": chain.api_port,
                    "filing": chain.base_port + 5, "bank socket": chain.socket,
@@ -166,13 +166,13 @@ class RouteClients:
         command = (["account", "add", "--config", self.bank / "config.yaml"] if door == "bank"
                    else ["court", "account", "add", "--config", self.court / "platform.yaml"])
         name = f"{role}-{place}"
-        run_with_input(PASSWORD, *command, "--name", name, "--person", name, "--branch", unit,
+        run_with_stdin(PASSWORD, *command, "--name", name, "--person", name, "--branch", unit,
                        "--role", role, "--by", "test")
         said = {"user": name, "password": PASSWORD}
         return self.sign_in(door, Person(role, place, said=said), said)
 
     def customer(self, number: str, place: str) -> Person:
-        run_with_input(f"{number}\n{PASSWORD}", "account", "add",
+        run_with_stdin(f"{number}\n{PASSWORD}", "account", "add",
                        "--config", self.bank / "config.yaml", "--role", "borrower", "--by", "test")
         return self.sign_in("phone", Person("borrower", place),
                             {"id_number": number, "password": PASSWORD})
@@ -267,11 +267,11 @@ class RouteClients:
         while "{" in path:
             path = re.sub(r"([^/]+)/\{(\w+)\}", named, path, count=1)
         target = quote(path) + re.sub(r"\$(\w+)", lambda m: quote(things[m[1]]), query)
-        body = {"version": NEVER, "act": route.word or "accept", route.member or "": 1, **body,
-                **(who.said if "socket" in route.door else {})}
+        body = {"version": NEVER, "act": route.body_act or "accept", route.required_field or "": 1,
+                **body, **(who.said if "socket" in route.door else {})}
         text = re.sub(r'"\$(\w+)"', lambda m: json.dumps(things[m[1]]), json.dumps(body))
         content = b"" if route.method == "GET" else b"%PDF-" if query else text.encode()
-        headers = who.headers if who.key is None else signed(
+        headers = who.headers if who.key is None else signed_headers(
             who.key, route.method, target, content, "application/json")
         status, text, _ = send(self.at, route.door, route.method, target, content, headers)
         for name in ("loan", "suit", "contract"):

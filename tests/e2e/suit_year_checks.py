@@ -4,8 +4,8 @@ import json
 import re
 import subprocess
 
-from support.bank.case_commands import run_with_input
-from support.suits.defendant_phones import PASSWORD, Pages
+from support.bank.case_commands import run_with_stdin
+from support.suits.defendant_phone_checks import PASSWORD, BankJsonClient
 from support.year.borrower import BORROWER, GUARANTOR
 
 from suit_year_loan import yuan
@@ -109,17 +109,17 @@ class Phones:
 
     def phone(self, number):
         if number not in self.known:
-            run_with_input(f"{number}\n{PASSWORD}", "account", "add", "--config", self.world.bank,
+            run_with_stdin(f"{number}\n{PASSWORD}", "account", "add", "--config", self.world.bank,
                            "--role", "borrower", "--by", "test")
             self.known.add(number)
         if number not in self.signed_in:
-            self.signed_in[number] = Pages(self.world.port, "phone")
+            self.signed_in[number] = BankJsonClient(self.world.port, "phone")
             self.signed_in[number].start_session(id_number=number, password=PASSWORD)
         return self.signed_in[number]
 
     def compare(self, loan, today):
         people = {BORROWER: loan.loan.party.person, GUARANTOR: loan.loan.guarantor}
-        return [(party, *found) for party in loan.parties
+        return [(party, *found) for party in loan.party_names
                 for found in self.compare_party(loan, party, people, today)]
 
     def compare_party(self, loan, party, people, today):

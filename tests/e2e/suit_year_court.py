@@ -3,9 +3,9 @@ waits for: a number of days that are played, a condition, or one that has to com
 from dataclasses import dataclass
 from typing import Any
 
-from support.case_news import answer, tell
-from support.court.decisions import prefilled_values, sealed_pdf
-from support.loans.scripted_loan import CourtStaff
+from support.case_system_events import decide_motion, report_case_event
+from support.court.judgment_files import draft_to_pdf, prefilled_values
+from support.loans.scripted_loan import CourtStaffClient
 from support.year.borrower import BANK, BORROWER, GUARANTOR, days
 from support.year.court_case import ENDS, SAYS, WORDS
 
@@ -43,8 +43,9 @@ class Courts:
         code = CODES[COURTS[loan.loan.sub_branch]]
         name = f"{role}-{code[1:]}"
         if name not in self.people:
-            self.people[name] = CourtStaff(self.world.court_port, self.world.high / "platform.yaml",
-                                           name, role, code)
+            self.people[name] = CourtStaffClient(self.world.court_port,
+                                                 self.world.high / "platform.yaml",
+                                                 name, role, code)
         if name not in self.signed_in:
             self.people[name].sign_in()
             self.signed_in.add(name)
@@ -98,12 +99,12 @@ class Trial:
     # --- steps of the docket ----------------------------------------------------------------------
 
     def tell(self, what, **says):
-        tell(self.courts.world.case_port, self.suit.number, what, str(self.today),
-             **{key: str(value) for key, value in says.items()})
+        report_case_event(self.courts.world.case_port, self.suit.number, what, str(self.today),
+                          **{key: str(value) for key, value in says.items()})
 
     def place_of(self, party):
         """Among the participants: the bank, its two agents, then the defendants."""
-        return 1 if party == BANK else 4 + list(self.loan.parties).index(party)
+        return 1 if party == BANK else 4 + list(self.loan.party_names).index(party)
 
     def enter(self, code, party=None, by=None, **members):
         entry = {"code": code, **({"party": self.place_of(party)} if party else {}),
@@ -120,12 +121,12 @@ class Trial:
             self.enter(ENTRIES.get(event, event), party, self.judge if event in OF_JUDGES else None,
                        **(entry or members))
         else:
-            who = {"who": self.loan.parties.get(party, self.loan.lender)} if party else {}
+            who = {"who": self.loan.party_names.get(party, self.loan.lender)} if party else {}
             self.tell(WORDS.get(event, "生效"), **who, **SAYS.get(event, {}), **(says or members))
         self.note(event, **({"party": party} if party else {}), **members)
 
     def serve_all(self, event, stage):
-        for party in [BANK, *self.loan.parties]:
+        for party in [BANK, *self.loan.party_names]:
             self.happen(event, party)
         self.set_stage(stage)
 
@@ -155,7 +156,7 @@ class Trial:
         elif self.is_by_clerk or kind == "preservation":
             self.hands.rule(self.judge, name, "grant", self.name)
         else:
-            answer(self.courts.world.case_port, self.suit.number, kind, on=str(self.today))
+            decide_motion(self.courts.world.case_port, self.suit.number, kind, on=str(self.today))
         self.suit.answered.append(reference)
 
     # --- up to the case number --------------------------------------------------------------------
@@ -204,12 +205,12 @@ class Trial:
             self.suit.is_frozen = True
 
     def serve_complaint(self):
-        for party in reversed(self.loan.parties):
+        for party in reversed(self.loan.party_names):
             if party == BORROWER and "wrong address" in self.detours:
                 if self.is_by_clerk:
                     self.enter("service_failed", party)
                 else:
-                    self.tell("送达", who=self.loan.parties[party], result=UNKNOWN_THERE)
+                    self.tell("送达", who=self.loan.party_names[party], result=UNKNOWN_THERE)
                 self.loan.tasks.add("unserved")
                 yield from self.amend()
             self.happen("served", party)
@@ -247,9 +248,9 @@ class Trial:
         self.enter("assigned", judge=f"行员{self.judge.name}")
         self.clerk.ask("attendance", {"cases": [{
             "organisation": organisation, "reference": reference, "hearing_on": str(self.today),
-            "parties": [{"party": self.place_of(BANK), "result": "present"},
-                        *({"party": self.place_of(one), **absent} for one in self.loan.parties)]}]})
-        if GUARANTOR in self.loan.parties:
+            "parties": [{"party": self.place_of(BANK), "result": "present"}, *(
+                {"party": self.place_of(one), **absent} for one in self.loan.party_names)]}]})
+        if GUARANTOR in self.loan.party_names:
             self.judge.ask(f"{case}/findings", {
                 "act": "save", "issue": f"party-{self.place_of(GUARANTOR)}", "result": "joint"})
         page = self.judge.ask(f"{case}/judgment", {"days": str(PAYING_DAYS), "direct": is_direct})
@@ -257,7 +258,7 @@ class Trial:
 
     def enter_draft(self):
         """The unedited draft becomes the judgment."""
-        paper = sealed_pdf(self.judge.ask(f"cases/{self.name}/judgment.docx"))
+        paper = draft_to_pdf(self.judge.ask(f"cases/{self.name}/judgment.docx"))
         self.judge.ask(f"cases/{self.name}/docket", {"code": "decision", "result": "judgment"},
                        "paper/1", ("判决书.pdf", paper))
 
@@ -360,11 +361,11 @@ class Trial:
             self.enter("decision", by=self.judge, result="mediation")
         else:
             self.tell("裁判", kind="民事调解书", result="双方达成调解协议")
-        for party in [BANK, *self.loan.parties]:
+        for party in [BANK, *self.loan.party_names]:
             if self.is_by_clerk:
                 self.enter("decision_served", party)
             else:
-                self.tell("裁判送达", who=self.loan.parties.get(party, self.loan.lender),
+                self.tell("裁判送达", who=self.loan.party_names.get(party, self.loan.lender),
                           result="已签收")
         self.happen("effective", entry={"on": self.today, "text": "各方已签收调解书"})
         self.suit.state, self.suit.pay_by = "concluded", self.today

@@ -94,7 +94,7 @@ class RouteHands:
         organisation, reference = name.split("/")
         query = urlencode({"organisation": organisation, "reference": reference, "act": act,
                            "version": judge.ask(f"filings/{name}")["version"]})
-        status, _, said = judge.exchange("POST", f"rulings?{query}", PAPER, "application/pdf")
+        status, _, said = judge.send_request("POST", f"rulings?{query}", PAPER, "application/pdf")
         assert status == 200, (name, act, said)
 
     def enter(self, person, name, entry, has_paper=False):

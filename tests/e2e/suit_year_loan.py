@@ -222,7 +222,7 @@ class SuedLoan(ScriptedLoan):
                 None][(number + number // len(DETOURS)) % 4]
 
     @property
-    def parties(self):
+    def party_names(self):
         """{party: name}"""
         guarantor = {GUARANTOR: self.loan.guarantor.name} if self.loan.guarantor else {}
         return {BORROWER: self.loan.party.name, **guarantor}
@@ -258,7 +258,7 @@ class SuedLoan(ScriptedLoan):
     def claim_of(self, day):
         return Claim(day, *self.note.due(day))
 
-    def live_until(self, today):
+    def simulate_until(self, today):
         while self.dues and self.dues[0] < today:
             due = self.dues.popleft()
             self.repay(due, self.claim_of(due).total)

@@ -157,7 +157,7 @@ def compare_fees(reader, deadlines, today):
                 own["refunds"].add((*listed, yuan(refund_of(suit))))
                 to_come += refund_of(suit)
     sheet = reader.ask("fees")
-    tasks = {(duty["suit"], duty.get("amount")) for duty in reader.todos()
+    tasks = {(duty["suit"], duty.get("amount")) for duty in reader.todo_items()
              if duty["code"] == "refund" and duty["is_waiting"]}
     return unequal(
         tasks=({(suit, fen) for suit, _, is_late, fen in own["refunds"] if not is_late}, tasks),

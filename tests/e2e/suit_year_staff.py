@@ -51,7 +51,7 @@ class Office:
 
     def correct_address(self, loan, member, label):
         loan.added.append(NEW_ADDRESS.format(loan.rng.randint(1, 999)))
-        self.mend(loan, "parties", [loan.parties[BORROWER], label],
+        self.mend(loan, "parties", [loan.party_names[BORROWER], label],
                   lambda facts: offered(facts["defendants"][0], "correct", member=member),
                   value=loan.added[-1], source="上门核实")
 
@@ -82,7 +82,7 @@ class Office:
         is_new, suit.state, suit.claim = not suit.state, "received", loan.claim_of(self.today)
         loan.tasks = set()
         if is_new:
-            loan.note_of_suit("filed", self.today, parties=list(loan.parties))
+            loan.note_of_suit("filed", self.today, parties=list(loan.party_names))
             self.hand_over(loan)
         else:
             loan.note_of_suit("supplemented", self.today)
@@ -165,7 +165,7 @@ class Office:
 
     def enforceable(self, loan):
         if "motion_review" not in loan.tasks:
-            self.press_judged(loan, "lead", party=loan.parties[BORROWER], lead="名下有一辆货车")
+            self.press_judged(loan, "lead", party=loan.party_names[BORROWER], lead="名下有一辆货车")
             loan.secret_words.append("名下有一辆货车")
             self.move(loan, "enforcement")
 
@@ -246,7 +246,7 @@ class Office:
         if isinstance(errand, tuple):
             self.take_unbooked(loan, *errand)
         elif errand == "preservation":
-            self.move(loan, "preservation", deposit=f"{loan.parties[BORROWER]}在本行的存款")
+            self.move(loan, "preservation", deposit=f"{loan.party_names[BORROWER]}在本行的存款")
         elif errand == "withdrawal":
             self.move(loan, "withdrawal", reason="双方已经达成和解")
         else:

@@ -3,12 +3,12 @@
 import json
 from datetime import date
 
-from support.bank.audit_log import add_account, opened
-from support.bank.bank_pages import PASSWORD, Pages
+from support.bank.audit_log import add_staff_account, open_sqlite
+from support.bank.bank_pages import PASSWORD, BankPageClient
 from support.bank.reminding_bank import set_clock
 from support.consortium import ROOT, Checks, Consortium, free_ports, run
 from support.evidence_client import open_api, repayment, wait_published
-from support.loans.scripted_loan import ScriptedLoan, write_news
+from support.loans.scripted_loan import ScriptedLoan, export_new_events
 from support.page_client import PageClient
 from support.waiting import is_listening, until
 
@@ -36,7 +36,7 @@ def check_running_month(chain, config, port, check):
     api = open_api(chain)
     for number in range(3):
         wait_published(api, api.post(repayment(f"A-{number}"))[2]["id"])
-    add_account(config, "fei", "费思远", "auditor", "云汀分行", PASSWORD)
+    add_staff_account(config, "fei", "费思远", "auditor", "云汀分行", PASSWORD)
     said = about(port, lambda figures: figures["months"][0]["records"] >= 3)
     check("anybody reads the declaration and the validity of its assessments",
           [one.get("until") for one in said["declaration"]["assessments"]] == [None, "2026-09-01"])
@@ -45,7 +45,7 @@ def check_running_month(chain, config, port, check):
           said["channels"])
     check("a figure about one person is left out", "users" not in said["figures"], said["figures"])
     for number in range(4):
-        add_account(config, f"staff{number}", "于雅静", "officer", "云汀分行", PASSWORD)
+        add_staff_account(config, f"staff{number}", "于雅静", "officer", "云汀分行", PASSWORD)
     check("one about five is shown", about(port, lambda figures: figures.get("users") == 5))
 
 
@@ -54,7 +54,7 @@ def promise_states(staff):
 
 
 def check_promises(chain, config, port, check):
-    auditor = Pages(port, "fei")
+    auditor = BankPageClient(port, "fei")
 
     def states():
         return promise_states(auditor)
@@ -72,7 +72,7 @@ def check_promises(chain, config, port, check):
           [first["encrypted"], first["consent"]] == ["held", "unproven"], first)
     until(lambda: run("reconcile", "--record", "--socket", chain.socket)
           and states()["compared"] == "held")
-    with opened(config.with_name("bank.sqlite")) as db:
+    with open_sqlite(config.with_name("bank.sqlite")) as db:
         db.executescript("DROP TRIGGER audit_line_remains; DELETE FROM audit_line WHERE id = 1")
     says = auditor.ask("POST", "log/check")[1]["says"]
     check("never says 「日志完整」: of an altered log, whose promise is then broken",
@@ -83,11 +83,12 @@ def enter_cases(chain, config, port):
     """Five customers complain and are paid, and an incident stops new business. Returns the paths
     of the complaints, of which the first is late already."""
     loans = [ScriptedLoan(number, date(2026, 9, 29), 12) for number in range(5)]
-    write_news(loans, chain.folder / "loans", date(2026, 9, 30))
+    export_new_events(loans, chain.folder / "loans", date(2026, 9, 30))
     chain.submit(chain.folder / "loans")
     for role in ("protection", "chief", "treasurer"):
-        add_account(config, role, f"虚构的{role}", role, "云汀分行", PASSWORD)
-    handler, chief, treasurer = (Pages(port, role) for role in ("protection", "chief", "treasurer"))
+        add_staff_account(config, role, f"虚构的{role}", role, "云汀分行", PASSWORD)
+    handler, chief, treasurer = (BankPageClient(port, role)
+                                 for role in ("protection", "chief", "treasurer"))
 
     def begin(name, **members):
         answer = until(lambda: handler.ask("POST", name, {"reason": "多扣了款", **members}),
@@ -113,7 +114,7 @@ def post(who, path, **members):
 
 
 def check_answers(port, complaints, check):
-    handler = Pages(port, "protection")
+    handler = BankPageClient(port, "protection")
     for path in complaints:
         post(handler, path, act="assign", to="protection")
         post(handler, path, act="answer", outcome="rejected", way="phone", loss="否")
@@ -166,7 +167,7 @@ def main():
         check_promises(chain, config, port, check)
         complaints = enter_cases(chain, config, port)
         check("consents from the bank's systems count",
-              promise_states(Pages(port, "fei"))["consent"] == "held")
+              promise_states(BankPageClient(port, "fei"))["consent"] == "held")
         check_finished_month(chain, port, check)
         check_answers(port, complaints, check)
     check.finish()

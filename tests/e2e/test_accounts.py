@@ -6,10 +6,10 @@ import os
 import time
 import zipfile
 
-from support.bank.case_commands import run_with_input
+from support.bank.case_commands import run_with_stdin
 from support.consortium import Checks, Consortium, free_ports, run
 from support.databases import ENGINE
-from support.named import PASSWORD, Named, Person, totp
+from support.named_accounts import PASSWORD, NamedAccounts, StaffSession, totp
 from support.object_stores import set_rows
 from support.page_client import PageClient
 from support.waiting import is_listening, until
@@ -36,7 +36,7 @@ def attempt(port, address="", **given):
 
 def attempt_as(person, **changed):
     return attempt(person.port, **{"user": person.name, "password": person.password,
-                                   "code": person.code(), **changed})
+                                   "code": person.one_time_code(), **changed})
 
 
 def wrong_code(person):
@@ -55,7 +55,7 @@ def restart(chain, port, ahead_s=0):
 
 
 def add_account(config, name, role="officer"):
-    return run_with_input(PASSWORD, "account", "add", "--config", config, "--name", name,
+    return run_with_stdin(PASSWORD, "account", "add", "--config", config, "--name", name,
                           "--person", name, "--branch", "云汀分行", "--role", role, "--by", "test")
 
 
@@ -83,10 +83,11 @@ def check_half_way(chain, config, port, person):
     expect("and accepts it", attempt_as(person), 200)
     if person.name != "ops":
         return
-    check("a command needs it too", run_with_input(PASSWORD, *listing, "ops").returncode == 1
-          and run_with_input(f"{PASSWORD}\n{person.code()}", *listing, "ops").returncode == 0)
+    check("a command needs it too", run_with_stdin(PASSWORD, *listing, "ops").returncode == 1
+          and run_with_stdin(f"{PASSWORD}\n{person.one_time_code()}", *listing,
+                             "ops").returncode == 0)
     check("everybody else goes on as before", chain.status()["people"] == "open"
-          and run_with_input(PASSWORD, *listing, "feng").returncode == 0
+          and run_with_stdin(PASSWORD, *listing, "feng").returncode == 0
           and add_account(config, "late").returncode == 0)
 
 
@@ -112,7 +113,7 @@ def check_mode_is_stored(chain, house, config, port):
 def check_named_by_file(chain, config):
     """A platform whose file was set to `named` by hand."""
     def add_judge():
-        return run_with_input(PASSWORD, "court", "account", "add", "--config", config,
+        return run_with_stdin(PASSWORD, "court", "account", "add", "--config", config,
                               "--name", "x", "--person", "x", "--branch", "鲁9902",
                               "--role", "judge", "--by", "test")
 
@@ -126,7 +127,7 @@ def check_named_by_file(chain, config):
 
 
 def check_entry(house, issuer):
-    entry = house.scan_entry("scan")
+    entry = house.invite_and_decode_qr("scan")
     check(f"the authenticator's entry is named {issuer}",
           entry == f"otpauth://totp/{issuer}:scan?secret=S&issuer={issuer}", entry)
 
@@ -137,26 +138,28 @@ def check_former_accounts(house, config):
     check("the command line opens no more accounts", add_account(config, "x").returncode == 1)
     wish = {"person": "feng", "number": "F1", "name": "feng", "role": "chief"}
     expect("nobody takes over another's name",
-           house.sec.change("feng", "invite", **wish | {"person": "别人"}), 409, "登录名")
-    assert house.sec.change("feng", "invite", **wish)[0] == 200
+           house.sec.change_account("feng", "invite", **wish | {"person": "别人"}), 409, "登录名")
+    assert house.sec.change_account("feng", "invite", **wish)[0] == 200
     expect("a request alone changes no role", attempt(house.port, user="feng", password=PASSWORD),
            200, "'reviewer'")
-    assert house.ops.change("feng", "deny")[0] == 200
+    assert house.ops.change_account("feng", "deny")[0] == 200
     expect("a rejected request can be made again",
-           house.sec.change("feng", "invite", **wish | {"role": "复核", "unit": "青棠支行"}), 200)
-    invitation = house.ops.allow("feng")
+           house.sec.change_account("feng", "invite",
+                                    **wish | {"role": "复核", "unit": "青棠支行"}), 200)
+    invitation = house.ops.approve_account_change("feng")
     expect("the approval ends the old password",
            attempt(house.port, user="feng", password=PASSWORD), 403)
     given = {"user": "feng", "invitation": invitation}
     peeked = house.ops.call("POST", "invitation", given)[1]["secret"]
-    feng = Person(house, "feng").activate(invitation.lower().replace("-", " "), PASSWORD + "!")
+    feng = StaffSession(house, "feng").activate_account(invitation.lower().replace("-", " "),
+                                                        PASSWORD + "!")
     check("the approver cannot learn the secret", peeked != feng.secret)
     expect("an activation code works once", feng.call("POST", "invitation", given), 403)
     return feng
 
 
 def check_guessing(house, li):
-    code = li.code()
+    code = li.one_time_code()
     assert attempt_as(li, code=code)[0] == 200
     expect("a second sign-in ends the first, which says so", li.call("GET", "me"), 401, "其他设备")
     refusals = [attempt(li.port, user="li", password=PASSWORD, code=code),
@@ -167,12 +170,13 @@ def check_guessing(house, li):
     check("a used code, an unknown name, wrong factors and a lock are answered alike",
           refusals == [(403, refusals[0][1])] * 7, refusals)
     expect("the security administrator is told", house.sec.call("GET", "session"), 200, "被锁定")
-    assert house.sec.change("li", "unlock")[0] == 200
+    assert house.sec.change_account("li", "unlock")[0] == 200
     house.ops.headers["X-Code"] = wrong_code(house.ops)
     for _ in range(5):
         house.ops.call("POST", "accounts", {"act": "allow"})
-    expect("wrong codes in a session lock too", house.ops.change("li", "deny"), 403, "已锁定")
-    assert house.sec.change("ops", "unlock")[0] == 200
+    expect("wrong codes in a session lock too", house.ops.change_account("li", "deny"), 403,
+           "已锁定")
+    assert house.sec.change_account("ops", "unlock")[0] == 200
     for _ in range(20):
         assert attempt(li.port, "192.0.2.7", user="li", invitation="GUESS")[0] == 403
     expect("after 20 failures an address waits", attempt_as(li, address="10.0.0.1, 192.0.2.7"), 503)
@@ -182,7 +186,7 @@ def check_guessing(house, li):
 def check_passwords(li):
     def change(new, **more):
         answer = li.call("POST", "password", {"password": li.password, "new_password": new,
-                                              "repeated": new, "code": li.code(), **more})
+                                              "repeated": new, "code": li.one_time_code(), **more})
         li.password = new if answer[0] == 200 else li.password
         return answer
 
@@ -198,7 +202,7 @@ def check_passwords(li):
 
 def check_commands(chain, house, li):
     def command(*words, lines=()):
-        done = run_with_input("\n".join(lines), *words, "--socket", chain.socket)
+        done = run_with_stdin("\n".join(lines), *words, "--socket", chain.socket)
         return done.returncode, done.stdout + done.stderr
 
     kept = chain.folder / "session"
@@ -206,8 +210,9 @@ def check_commands(chain, house, li):
     check("a command needs a person", "sign-in" in command("alarm", "list")[1])
     listing = "incident", "list"
     expect("--user needs the code", command(*listing, "--user", "li", lines=[PASSWORD]), 1, "口令")
-    expect("and works with it", command(*listing, "--user", "li", lines=[PASSWORD, li.code()]), 0)
-    expect("sign-in", command("sign-in", "--user", "li", lines=[PASSWORD, li.code()]), 0)
+    expect("and works with it",
+           command(*listing, "--user", "li", lines=[PASSWORD, li.one_time_code()]), 0)
+    expect("sign-in", command("sign-in", "--user", "li", lines=[PASSWORD, li.one_time_code()]), 0)
     check("only its owner reads the kept session", kept.stat().st_mode & 0o077 == 0)
     expect("the kept session serves commands", command(*listing), 0)
     expect("but not for another user", command(*listing, "--user", "ops", lines=["wrong"]), 1)
@@ -215,68 +220,73 @@ def check_commands(chain, house, li):
     check("the role is checked", "403" in command("reconcile")[1])
     li.call("POST", "me", {"act": "end_sessions"})
     expect("the page ends it too", command(*listing), 1, "sign-in")
-    assert command("sign-in", "--user", "ops", lines=[PASSWORD, house.ops.code()])[0] == 0
+    assert command("sign-in", "--user", "ops", lines=[PASSWORD, house.ops.one_time_code()])[0] == 0
     check("a command asks for the reason and the code that its action needs",
           "理由" in command("import", "--by", "ops")[1]
           and "口令错误" in command("import", "--by", "ops",
-                                    lines=["演练", wrong_code(house.ops)])[1]
-          and "403" not in command("import", "--by", "ops", lines=["演练", house.ops.code()])[1])
+                                lines=["演练", wrong_code(house.ops)])[1]
+          and "403" not in command("import", "--by", "ops",
+                                   lines=["演练", house.ops.one_time_code()])[1])
     check("signing out removes it", command("sign-in", "--end")[0] == 0 and not kept.exists())
 
 
 def check_invitation_by_command(house, socket, post):
     def invite(rows):
         file.write_text(f"工号,姓名,角色,机构\n{rows}", "gbk")
-        done = run_with_input(f"入职\n{house.sec.code()}", *house.command[:-3], "account", "invite",
-                              "--file", file, "--socket", socket)
+        done = run_with_stdin(f"入职\n{house.sec.one_time_code()}", *house.command[:-3], "account",
+                              "invite", "--file", file, "--socket", socket)
         return done.returncode, done.stdout + done.stderr
 
     file = socket.with_name("staff.csv")
     os.environ["GUZHENG_SESSION"] = str(socket.with_name("session"))
-    run_with_input(f"{PASSWORD}\n{house.sec.code()}", "sign-in", "--user", "sec",
+    run_with_stdin(f"{PASSWORD}\n{house.sec.one_time_code()}", "sign-in", "--user", "sec",
                    "--socket", socket)
     expect("the command names a wrong row", invite(f"C1,甲,{post}\nC2,,{post}\n"), 1, "第 3 行")
     expect("and invites from a good list", invite(f"C1,甲,{post}\n"), 0, "申请开立 1 人")
-    expect("which waits for the second person", house.ops.change("c1", "deny"), 200)
+    expect("which waits for the second person", house.ops.change_account("c1", "deny"), 200)
 
 
 def rescue(house, name, *two):
-    lines = [line for one in two for line in (one.name, one.password, one.code())]
-    done = run_with_input("\n".join(lines), *house.command, "rescue", name)
+    lines = [line for one in two for line in (one.name, one.password, one.one_time_code())]
+    done = run_with_stdin("\n".join(lines), *house.command, "rescue", name)
     return done.returncode, done.stdout.rpartition("：")[2].strip() or done.stderr
 
 
 def check_never_stuck(house, others):
     sec, ops, chief = house.sec, house.ops, others["chief"]
     for person in ops, house.aud, *others.values():
-        assert sec.change(person.name, "reset")[0] == 200
+        assert sec.change_account(person.name, "reset")[0] == 200
         if person is ops:
-            expect("nobody approves their own reset", ops.change("ops", "allow"), 409, "本人")
-        invitation = (chief if person is ops else ops).allow(person.name)
+            expect("nobody approves their own reset", ops.change_account("ops", "allow"), 409,
+                   "本人")
+        invitation = (chief if person is ops else ops).approve_account_change(person.name)
         ended = person.call("GET", "me")[0]
-        person.activate(invitation, "a phone was lost on Monday")
+        person.activate_account(invitation, "a phone was lost on Monday")
         check(f"{person.name} is back after losing the phone", ended == 401)
-    expect("the security administrator cannot reset herself", sec.change("sec", "reset"), 409)
+    expect("the security administrator cannot reset herself", sec.change_account("sec", "reset"),
+           409)
     expect("a rescue needs two administrators", rescue(house, "sec", ops, others["officer"]), 1,
            "另外两人")
-    sec.activate(rescue(house, "sec", ops, house.aud)[1], "a phone was lost on Monday")
+    sec.activate_account(rescue(house, "sec", ops, house.aud)[1], "a phone was lost on Monday")
     expect("everybody is told of the rescue", others["treasurer"].call("GET", "session"), 200,
            "任建军、严正平应急重置了苏婉清")
-    expect("the last administrator cannot leave", sec.change("aud", "leave"), 409, "仅此一人")
+    expect("the last administrator cannot leave", sec.change_account("aud", "leave"), 409,
+           "仅此一人")
     expect("the page warns of that", sec.call("GET", "accounts"), 200, "仅有一人")
 
 
 def check_moving_and_leaving(house, feng):
     sec, ops = house.sec, house.ops
-    assert sec.change("feng", "move", role="经办", unit="澜屿支行")[0] == 200
+    assert sec.change_account("feng", "move", role="经办", unit="澜屿支行")[0] == 200
     seen = ops.accounts()["feng"]["acts"][0]["with"]
-    assert sec.change("feng", "move", role="负责人")[0] == 200
-    expect("a request that was swapped is not approved", ops.change("feng", "allow", **seen), 409)
-    expect("who asks does not approve", sec.change("feng", "allow"), 403)
-    ops.allow("feng")
+    assert sec.change_account("feng", "move", role="负责人")[0] == 200
+    expect("a request that was swapped is not approved",
+           ops.change_account("feng", "allow", **seen), 409)
+    expect("who asks does not approve", sec.change_account("feng", "allow"), 403)
+    ops.approve_account_change("feng")
     expect("a move ends the sessions", feng.call("GET", "me"), 401)
     expect("and changes the role", feng.sign_in().call("GET", "session"), 200, "'chief'")
-    assert sec.change("feng", "leave")[0] == 200
+    assert sec.change_account("feng", "leave")[0] == 200
     check("who has left is out", (feng.call("GET", "me")[0], attempt_as(feng)[0]) == (401, 403))
 
 
@@ -297,14 +307,14 @@ def fill_workbook(template, rows):
 
 def check_staff_file(house):
     def upload(content):
-        return house.sec.confirmed("POST", "accounts", {"act": "import"},
-                                   {"file/1": ("file", content)})
+        return house.sec.call_with_one_time_code("POST", "accounts", {"act": "import"},
+                                                 {"file/1": ("file", content)})
 
     def waiting():
         return house.database.sql("SELECT number FROM staff WHERE asked <> 0")
 
     def act_on_all(person, act):
-        return person.confirmed("POST", "accounts", {"act": act, "seen": 2**62})
+        return person.call_with_one_time_code("POST", "accounts", {"act": act, "seen": 2**62})
 
     template = house.sec.call("GET", "accounts/template")[1]
     rows = [["云汀分行人员名单（虚构）"], HEADER,
@@ -335,13 +345,14 @@ def check_staff_file(house):
                "400 人已有")
     seen = house.ops.call("GET", "accounts")[1]["begin"][0]["with"]
     assert upload("工号,姓名,角色,机构\n00731,迟到,负责人,\n".encode())[0] == 200
-    given = house.ops.confirmed("POST", "accounts", {"act": "allow", **seen})[1]["invitations"]
+    given = house.ops.call_with_one_time_code("POST", "accounts",
+                                              {"act": "allow", **seen})[1]["invitations"]
     check("one approval gives 400 codes, and leaves out a later request",
           len({one["code"] for one in given}) == 400 and len(waiting()) == 1, waiting())
-    Person(house, given[0]["user"]).activate(given[0]["code"])
+    StaffSession(house, given[0]["user"]).activate_account(given[0]["code"])
     expect("the list renews training", upload(text.replace("2098/", "2099/").encode()), 200,
            "更新培训 400 人")
-    assert house.sec.change("00731", "leave")[0] == 200
+    assert house.sec.change_account("00731", "leave")[0] == 200
     expect("a withdrawn invitation frees its name",
            upload("工号,姓名,角色,机构\n00731,迟到,财务岗,\n".encode()), 200, "申请开立 1 人")
     expect("lost codes are asked for at once", act_on_all(house.sec, "reset"), 200, "399 人")
@@ -363,23 +374,24 @@ def check_passing_time(chain, house, li, unused):
     expect("a password expires", attempt_as(house.sec), 409, "90 天")
     for person in house.sec, house.ops:
         person.sign_in(new_password="four months went by quickly")
-    assert house.sec.change("li", "reset")[0] == 200
-    li.activate(house.ops.allow("li"), "four months went by quickly")
+    assert house.sec.change_account("li", "reset")[0] == 200
+    li.activate_account(house.ops.approve_account_change("li"), "four months went by quickly")
     expect("a branch where nobody signed in for months recovers", li.call("GET", "me"), 200)
 
 
 def check_courts(chain, config, port):
     check_named_by_file(chain, config)
-    house = Named(config, court=True, database=chain.databases["court"])
+    house = NamedAccounts(config, court=True, database=chain.databases["court"])
     chain.start_program("court", "court", config)
-    house.open(port)
-    clerk = house.person("zhong", "clerk", "鲁9922")
+    house.sign_in_administrators(port)
+    clerk = house.add_staff("zhong", "clerk", "鲁9922")
     expect("a clerk who was invited by page works", clerk.call("GET", "counts"), 200)
     check_entry(house, "固证测试 court.sd 法院")
-    expect("a court must exist", house.sec.change("zhong", "move", role="judge", unit="鲁0000"),
-           400, "代字")
+    expect("a court must exist",
+           house.sec.change_account("zhong", "move", role="judge", unit="鲁0000"), 400, "代字")
     check_invitation_by_command(house, config.with_name("court.sock"), "法官,鲁9902")
-    house.ops.activate(rescue(house, "ops", house.sec, house.aud)[1], "a phone was lost on Monday")
+    house.ops.activate_account(rescue(house, "ops", house.sec, house.aud)[1],
+                               "a phone was lost on Monday")
     expect("the platform's only approver is rescued", house.ops.call("GET", "accounts"), 200)
     chain.stop("court")
     assert run("make-master", "--replace", "--config", config, "--by", "test").returncode == 0
@@ -398,19 +410,20 @@ def main():
         chain.start_all()
         check_open_mode(chain, bank, port)
         check_courts(chain, platform, port + 1)
-        house = Named(bank, database=chain.databases["bank"],
-                      between=lambda person: check_half_way(chain, bank, port, person))
+        house = NamedAccounts(bank, database=chain.databases["bank"],
+                              after_enrolment=lambda person: check_half_way(chain, bank, port,
+                                                                            person))
         check("a second first run asks for nobody",
               run(*house.command, "begin", "--branch", "云汀分行").returncode == 0)
         check_mode_is_stored(chain, house, bank, port)
-        house.open(port)
-        feng, li = check_former_accounts(house, bank), house.person("li", "officer", "青棠支行")
+        house.sign_in_administrators(port)
+        feng, li = check_former_accounts(house, bank), house.add_staff("li", "officer", "青棠支行")
         check_guessing(house, li)
         check_passwords(li)
         check_commands(chain, house, li)
         check_invitation_by_command(house, chain.socket, "经办,青棠支行")
         check_never_stuck(house, {"officer": li.sign_in(), "reviewer": feng} | {
-            role: house.person(role, role) for role in ("chief", "protection", "treasurer")})
+            role: house.add_staff(role, role) for role in ("chief", "protection", "treasurer")})
         check_moving_and_leaving(house, feng)
         unused = check_staff_file(house)
         check_entry(house, "固证测试 ccb.sd 银行")

@@ -6,12 +6,12 @@ import signal
 import sys
 import time
 
-from support.bank.bank_app import AppHandler, serve_app
+from support.bank.mock_app_server import AppMessageHandler, start_mock_app_server
 from support.consortium import Consortium
-from support.party import PartyPage
+from support.defendant_portal import DefendantPortal
 from support.waiting import until
 from support.year.borrower import GUARANTOR, days
-from support.year.simulation import set_clock
+from support.year.simulation import set_simulated_date
 
 from disorder_lives import (COVERING, FIRST_INSTALMENT, NAMESAKE, START, make_lives, step,
                             with_twins)
@@ -36,7 +36,7 @@ def check_unclear_notice(play, life):
     officer, route, check = play.staff["officer"], f"suits/{life.handle}/days", play.check
 
     def has_task():
-        return any(duty["code"] == "party_unclear" for duty in officer.todos())
+        return any(duty["code"] == "party_unclear" for duty in officer.todo_items())
 
     def letters(party):
         phone = play.phones.phone(life.people[party].id_number)
@@ -72,24 +72,24 @@ def check_suit(play, life):
 
 def check_reminders(play, lives):
     paying, dead, bankrupt, owing = lives
-    AppHandler.is_down = True
+    AppMessageHandler.is_down = True
     for life in lives:
         take(play, life, step("agree_plan", START))
     eve = FIRST_INSTALMENT - days(1)
     play.begin_day(eve)
-    until(lambda: AppHandler.refused)
+    until(lambda: AppMessageHandler.refused)
     time.sleep(2)  # for the pass that queues the others
     until(play.hands.push(paying, "loan.repayment", "1", eve, play.hands.booking(paying, "1")[0]))
     for life, status in (dead, "死亡"), (bankrupt, "破产受理"):
         until(play.hands.push(life, "loan.status", "status", eve, {"status": status}))
-    AppHandler.is_down = False
+    AppMessageHandler.is_down = False
     play.begin_day(FIRST_INSTALMENT)
 
     def reminded():
-        messages = [json.loads(body) for _, body in AppHandler.requests]
+        messages = [json.loads(body) for _, body in AppMessageHandler.requests]
         return {m["data"]["link"].split("/")[-1] for m in messages if m["type"] == "instalment.due"}
 
-    until(lambda: len(AppHandler.requests) > 1 and reminded())
+    until(lambda: len(AppMessageHandler.requests) > 1 and reminded())
     time.sleep(2)  # for a message that must not come
     play.check("only the borrower who still has to pay is reminded",
                reminded() == {owing.handle}, reminded())
@@ -99,12 +99,12 @@ def main():
     lives = make_lives([NAMESAKES, PLAIN_PLAN, PLAIN_PLAN + 1], 1)
     namesakes, *plans = lives
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
-    set_clock(START - days(1))
+    set_simulated_date(START - days(1))
     with Consortium() as chain:
         world = SuitYearSimulation(chain, with_twins(lives), 2)
-        serve_app(world.bank)
-        party_page = PartyPage(chain)
-        world.begin_day(START - days(1))
+        start_mock_app_server(world.bank)
+        party_page = DefendantPortal(chain)
+        world.restart_on_day(START - days(1))
         play = Play(world, party_page, lives, 0)
         play.begin_day(START)
         check_unclear_notice(play, namesakes)

@@ -5,15 +5,16 @@ import json
 import re
 from datetime import datetime, timedelta, timezone
 
-from support.bank.audit_log import add_account, line_hash, opened, stored_lines
-from support.bank.case_commands import OVERDUE, PASSWORDS, Desk, run_with_input
+from support.bank.audit_log import (
+    add_staff_account, audit_entry_hash, open_sqlite, read_audit_entries)
+from support.bank.case_commands import OVERDUE, PASSWORDS, CaseCommands, run_with_stdin
 from support.consortium import Checks, Consortium, free_ports
-from support.court.courts import Courts, filings
+from support.court.court_services import CourtServices, filing_statuses
 from support.page_client import PageClient
 from support.suits import motions
-from support.suits.motions import Staff
+from support.suits.motions import BankStaffClient
 from support.waiting import until
-from support.year.simulation import add_lines
+from support.year.simulation import append_lines
 
 PASSWORD = PASSWORDS["yu"]
 TODAY = datetime.now(timezone(timedelta(hours=8))).date()
@@ -53,14 +54,15 @@ class Auditor(PageClient):
 
 def review(feng, auditor, check):
     """Returns one draft, approves those that need a close look, and the rest together."""
-    queue = until(lambda: feng.must("reviews"),
+    queue = until(lambda: feng.must_send("reviews"),
                   lambda q: len(q["close"]["rows"] + q["usual"]["rows"]) == OVERDUE)
     for place, row in enumerate(queue["close"]["rows"]):
-        feng.must(f"reviews/{row['reference']}")
-        feng.must(f"reviews/{row['reference']}", {"act": "approve" if place else "return",
-                                                  "version": row["version"], "reason": "缺少回执"})
+        feng.must_send(f"reviews/{row['reference']}")
+        feng.must_send(f"reviews/{row['reference']}",
+                       {"act": "approve" if place else "return",
+                        "version": row["version"], "reason": "缺少回执"})
     usual = [{key: row[key] for key in ("reference", "version")} for row in queue["usual"]["rows"]]
-    assert not feng.must("reviews", {"suits": usual})["refused"]
+    assert not feng.must_send("reviews", {"suits": usual})["refused"]
     returned, *approved = [row["reference"] for row in queue["close"]["rows"] + usual]
     check("approving and returning are two acts, and a batch names each suit",
           auditor.objects(name="退回起诉材料") == [returned]
@@ -70,15 +72,15 @@ def review(feng, auditor, check):
 
 
 def check_loan(yu, auditor, suit, check):
-    shown = yu.must(f"suits/{suit}")
+    shown = yu.must_send(f"suits/{suit}")
     contract = shown["suit"]["contract"]["no"]
     money = {"what": "loan.repayment", "note_no": shown["suit"]["notes"][0]["no"],
              "occurred_at": str(TODAY), "principal": "0.00", "interest": "500.00",
              "reason": "柜面还款"}
-    yu.must(f"loans/{shown['id']}/events", {**money, "act": "preview"})
-    yu.must(f"loans/{shown['id']}/events", {**money, "act": "add"},
-            file=yu.must(f"suits/{suit}/papers/head.pdf"))
-    yu.must(f"suits/{suit}/papers/complaint.docx")
+    yu.must_send(f"loans/{shown['id']}/events", {**money, "act": "preview"})
+    yu.must_send(f"loans/{shown['id']}/events", {**money, "act": "add"},
+                 file=yu.must_send(f"suits/{suit}/papers/head.pdf"))
+    yu.must_send(f"suits/{suit}/papers/complaint.docx")
     lines = auditor.find(thing=contract, account="yu")
     check("a preview is no save, and a download says of what",
           {line["act_label"] for line in lines[:5]} == {
@@ -94,13 +96,14 @@ def check_loan(yu, auditor, suit, check):
 
 
 def check_case(yu, auditor, suit, number, check):
-    yu.must(f"suits/{suit}/days", {"act": "enter", "event": "hearing", "suit": suit,
-                                   "on": str(TODAY), "until": str(TODAY + timedelta(20)),
-                                   "reason": "邮寄送达"})
+    yu.must_send(f"suits/{suit}/days", {"act": "enter", "event": "hearing", "suit": suit,
+                                        "on": str(TODAY), "until": str(TODAY + timedelta(20)),
+                                        "reason": "邮寄送达"})
     who = until(lambda: re.findall(r'"choices": \["([^"]+)"', json.dumps(
         yu.send(f"suits/{suit}/hearing")[1], ensure_ascii=False)))[0]
-    yu.must(f"suits/{suit}/hearing", {"act": "attend", "who": who})
-    offer = next(o for o in yu.must(f"suits/{suit}/motions")["offers"] if o["kind"] == "withdrawal")
+    yu.must_send(f"suits/{suit}/hearing", {"act": "attend", "who": who})
+    offer = next(o for o in yu.must_send(f"suits/{suit}/motions")["offers"]
+                 if o["kind"] == "withdrawal")
     motions.draft(yu, suit, "withdrawal", reason=offer["act"]["fields"][0]["choices"][0])
     loose = number.replace("（", "(").replace("）", ") ").removesuffix("号")
     lines = [(line["act_label"], line["item"], line["object"], line["case_number"])
@@ -115,7 +118,7 @@ def check_case(yu, auditor, suit, number, check):
 def check_motion_papers(yu, auditor, suit, check):
     motion = motions.draft(yu, suit, "amendment")
     for number in 1, 2:
-        yu.must(f"{motions.path_of(motion)}/papers/{number}")
+        yu.must_send(f"{motions.motion_api_path(motion)}/papers/{number}")
     items = [line["item"] for line in auditor.find(name="下载申请文书")]
     check("a download names the document, not its motion",
           items == ["利息计算表", "变更诉讼请求申请书"], items)
@@ -123,8 +126,9 @@ def check_motion_papers(yu, auditor, suit, check):
 
 def check_counter_suits(yu, auditor, draft, check):
     """The first suit was drafted here, and the second is known only from manual entries."""
-    shown = yu.must(f"suits/{draft}")
-    contract, proof = shown["suit"]["contract"]["no"], yu.must(f"suits/{draft}/papers/head.pdf")
+    shown = yu.must_send(f"suits/{draft}")
+    contract, proof = shown["suit"]["contract"]["no"], yu.must_send(
+        f"suits/{draft}/papers/head.pdf")
     for serial, choice in (901, draft), (902, "另一件"):
         suit = choice
         numbers = {"accepted": f"（2026）示0101民初{serial}号",
@@ -133,7 +137,7 @@ def check_counter_suits(yu, auditor, draft, check):
                       "enforcement_numbered"):
             entry = {"act": "enter", "event": event, "on": str(TODAY), "suit": suit,
                      "court": "示范县人民法院", "case_no": numbers.get(event, "")}
-            suit = yu.must(f"suits/{draft}/days", entry, proof=proof)["suit"]
+            suit = yu.must_send(f"suits/{draft}/days", entry, proof=proof)["suit"]
         lines = [line["n"] for line in auditor.find(thing=contract, account="yu")]
         for number in numbers.values():
             found = until(lambda number=number: auditor.find(thing=number, account="yu"))
@@ -146,14 +150,14 @@ def check_old_lines(chain, port, suit, check):
     database = chain.chain / "bank/bank.sqlite"
     chain.stop("bank")
     old = [{key: value for key, value in line.items() if key not in ("detail", "item", "suit")}
-           for line in stored_lines(database)
+           for line in read_audit_entries(database)
            if line.get("detail") or line.get("route") == "POST /api/filings/file"]
-    with opened(database) as db:
+    with open_sqlite(database) as db:
         n, previous, day = db.execute("SELECT max(id), hash, day FROM audit_line").fetchone()
         for line in old:
             line.update(n=(n := n + 1), by="old")
             text = json.dumps(line)
-            previous = line_hash(previous, text)
+            previous = audit_entry_hash(previous, text)
             db.execute("INSERT INTO audit_line VALUES (?, ?, ?, ?, 'old', ?, ?)",
                        (n, previous, text, day, line["act"], line["loan"]))
     chain.start("bank")
@@ -178,24 +182,25 @@ def check_court(auditor, suit, number, contract, check):
 def main():
     check = Checks()
     with Consortium() as chain:
-        courts, desk, court_port = Courts(chain), Desk(chain), free_ports(1)
-        add_lines(courts.place / "platform.yaml", f"pages_port: {court_port}")
+        courts, desk, court_port = CourtServices(chain), CaseCommands(chain), free_ports(1)
+        append_lines(courts.place / "platform.yaml", f"pages_port: {court_port}")
         courts.start("cases")
         courts.start("court")
         desk.branch = "云汀分行"
         desk.set_up()
-        add_account(desk.config, "fei", "费思远", "auditor", desk.branch, PASSWORD)
-        add_account(courts.place / "platform.yaml", "fei", "费思远", "auditor", "法院受理",
-                    PASSWORD, ("court",))
+        add_staff_account(desk.config, "fei", "费思远", "auditor", desk.branch, PASSWORD)
+        add_staff_account(courts.place / "platform.yaml", "fei", "费思远", "auditor", "法院受理",
+                          PASSWORD, ("court",))
         bank, court = Auditor(courts.pages_port, "bank"), Auditor(court_port, "court")
-        yu, feng = (Staff(courts.pages_port, name, PASSWORDS[name]) for name in ("yu", "feng"))
+        yu, feng = (BankStaffClient(courts.pages_port, name, PASSWORDS[name])
+                    for name in ("yu", "feng"))
         desk.ask("yu", "draft", "--all")
         suits, returned = review(feng, bank, check)
-        assert not yu.must("filings/file", {"references": suits})["refused"]
+        assert not yu.must_send("filings/file", {"references": suits})["refused"]
         check("a batch filing names each suit", bank.objects(name="提交法院") == sorted(suits))
-        told = until(lambda: filings(desk), lambda got: len(got) == len(suits))[suits[0]]
-        assert courts.clerk(told["court"], "accept", suits[0])[0] == 0
-        number = until(lambda: filings(desk)[suits[0]].get("case_number"))
+        told = until(lambda: filing_statuses(desk), lambda got: len(got) == len(suits))[suits[0]]
+        assert courts.run_as_clerk(told["court"], "accept", suits[0])[0] == 0
+        number = until(lambda: filing_statuses(desk)[suits[0]].get("case_number"))
         contract = check_loan(yu, bank, suits[0], check)
         check_case(yu, bank, suits[0], number, check)
         check_counter_suits(yu, bank, returned, check)
@@ -206,11 +211,12 @@ def main():
               [{"登记立案", "补录还款", "移交案件", "暂停销毁", "登录"} & side.offered()
                for side in (bank, court)]
               == [{"补录还款", "移交案件", "暂停销毁", "登录"}, {"登记立案", "登录"}])
-        said = run_with_input(PASSWORD, "log", "find", "--name", "指定出庭人员", "--user", "fei",
+        said = run_with_stdin(PASSWORD, "log", "find", "--name", "指定出庭人员", "--user", "fei",
                               "--socket", chain.socket).stdout
         check("the command names act and case",
               f"指定出庭人员  -  {suits[0]}  {number}" in said, said)
-        stored = json.dumps(stored_lines(chain.chain / "bank/bank.sqlite"), ensure_ascii=False)
+        stored = json.dumps(read_audit_entries(chain.chain / "bank/bank.sqlite"),
+                            ensure_ascii=False)
         check("no line stores a contract or case number",
               contract not in stored and number not in stored)
         check_old_lines(chain, courts.pages_port, suits[0], check)

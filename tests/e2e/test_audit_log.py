@@ -9,16 +9,17 @@ import subprocess
 import sys
 from urllib.parse import quote
 
-from support.bank.audit_log import add_account, line_hash, opened, stored_lines
-from support.bank.case_commands import PASSWORDS, Desk, run_with_input
+from support.bank.audit_log import (
+    add_staff_account, audit_entry_hash, open_sqlite, read_audit_entries)
+from support.bank.case_commands import PASSWORDS, CaseCommands, run_with_stdin
 from support.bank.reminding_bank import set_clock
 from support.consortium import ROOT, Checks, Consortium, free_ports
-from support.court.court_client import Platform
+from support.court.court_client import CourtPlatform
 from support.evidence_client import Api, repayment
-from support.named import Named
+from support.named_accounts import NamedAccounts
 from support.page_client import PageClient
 from support.waiting import until
-from support.year.simulation import add_lines
+from support.year.simulation import append_lines
 
 from oldsystems.seal import TOKEN
 
@@ -37,7 +38,7 @@ class AuditedService:
 
     def open(self, unit, database, socket):
         self.database, self.socket = database, socket
-        add_account(self.config, "fei", "费思远", "auditor", unit, PASSWORD, self.command)
+        add_staff_account(self.config, "fei", "费思远", "auditor", unit, PASSWORD, self.command)
         self.auditor = self.sign_in("fei")
 
     def sign_in(self, user):
@@ -54,7 +55,7 @@ class AuditedService:
         return [line["result"] for line in self.find(**conditions)]
 
     def log(self, *arguments, user="fei"):
-        return run_with_input(PASSWORD, *self.command, "log", *arguments, "--user", user,
+        return run_with_stdin(PASSWORD, *self.command, "log", *arguments, "--user", user,
                               "--socket", self.socket)
 
     def await_head(self):
@@ -70,7 +71,7 @@ def check_reads(bank, desk, check):
     check("an action on many loans has a line for each",
           len({line["loan"] for line in bank.find(action="suit.draft")} - {""}) == len(drafts))
     yu.headers["X-Forwarded-For"] = "192.0.2.99, 192.0.2.7"
-    with opened(bank.database) as writer:
+    with open_sqlite(bank.database) as writer:
         writer.execute("BEGIN IMMEDIATE")
         statuses = [yu.call("GET", f"suits/{reference}")[0] for _ in range(3)]
     check("pages are read while another writer holds the database", statuses == [200] * 3, statuses)
@@ -100,7 +101,7 @@ def check_transaction(bank, reference, check):
     order = {"act": "drop", "version": 1,
              "reason": f"=客户{ID_NUMBER}来电 154 3000 0001，已还 123456 元"}
     bank.find()
-    with opened(bank.database) as db:
+    with open_sqlite(bank.database) as db:
         db.execute("CREATE TRIGGER jam BEFORE INSERT ON audit_line WHEN new.json LIKE '%\"done\"%'"
                    " AND new.act = 'suit.drop' BEGIN SELECT RAISE(ABORT, 'jammed'); END")
         before = db.execute("SELECT state FROM suit ORDER BY id").fetchall()
@@ -109,7 +110,7 @@ def check_transaction(bank, reference, check):
               and db.execute("SELECT state FROM suit ORDER BY id").fetchall() == before, status)
         db.execute("DROP TRIGGER jam")
     status, said = yu.call("POST", f"suits/{reference}/review", order)
-    lines = [line for line in stored_lines(bank.database)
+    lines = [line for line in read_audit_entries(bank.database)
              if (line["act"], line["result"]) == ("suit.drop", "done")]
     check("otherwise its line is stored with it, with long numbers masked", status == 200 and
           [line["reason"] for line in lines] == ["=客户****来电 ****，已还 123456 元"],
@@ -123,8 +124,8 @@ def start_seal_service(chain, config):
         stdout=subprocess.PIPE, text=True)
     assert service.stdout
     token.write_text(TOKEN + "\n")
-    add_lines(config, f"seal_url: http://127.0.0.1:{port}/qz/seal", f"seal_token_file: {token}",
-              f"seal_roots: {service.stdout.readline().strip()}")
+    append_lines(config, f"seal_url: http://127.0.0.1:{port}/qz/seal", f"seal_token_file: {token}",
+                 f"seal_roots: {service.stdout.readline().strip()}")
 
 
 def check_batches(bank, desk, drafts, check):
@@ -194,10 +195,10 @@ def check_interfaces(chain, bank, court, check):
     check("of pushed evidence, only the refusal",
           len(results) == 1 and results != ["done"], results)
     check("a caller's read", bank.results(account="local", thing=record) == ["done"])
-    run_with_input("", "hold", "add", "--config", bank.config, "--record", record,
+    run_with_stdin("", "hold", "add", "--config", bank.config, "--record", record,
                    "--reason", "保全", "--by", "wang")
     check("a command on the database", bank.results(thing="HT-1", action="hold.add") == ["done"])
-    filer = chain.filer()
+    filer = chain.filing_client()
     filer.put(b"%PDF-1.4\n%%EOF\n")
     filer.send("GET", "/v1/filings")
     lines = [(line["role"], line["result"] == "done") for line in court.find(action="filing.make")]
@@ -206,7 +207,7 @@ def check_interfaces(chain, bank, court, check):
     court.auditor.call("GET", "inbox")
     check("the court's pages, found by a person's name",
           court.results(account="费思远", action="desk.read") == ["role"])
-    text = json.dumps(stored_lines(bank.database), ensure_ascii=False)
+    text = json.dumps(read_audit_entries(bank.database), ensure_ascii=False)
     check("nothing personal or secret that was typed is in the log",
           not [word for word in ("林晓岚", ID_NUMBER, "typed-my", PASSWORD) if word in text])
 
@@ -217,7 +218,7 @@ def check_search_and_export(bank, folder, check):
         yu.call("GET", f"suits/none-{number}")
     first = bank.find(account="yu")
     found = [line["n"] for line in first + bank.find(account="yu", before=first[-1]["n"])]
-    stored = [line["n"] for line in stored_lines(bank.database) if line.get("by") == "yu"]
+    stored = [line["n"] for line in read_audit_entries(bank.database) if line.get("by") == "yu"]
     check("two pages hold each line once", len(first) == 100 and sorted(found) == stored)
     day = first[0]["at"][:10]
     check("days narrow a search",
@@ -235,12 +236,12 @@ def check_search_and_export(bank, folder, check):
     rows = list(csv.DictReader(rest))
     check("an export names who took it, and each row verifies by itself",
           "费思远" in mark and len(rows) > len(stored) and all(
-              line_hash(bytes.fromhex(row["前一条哈希值"]), row["原文"]).hex() == row["哈希值"]
-              for row in rows), done.stderr)
+              audit_entry_hash(bytes.fromhex(row["前一条哈希值"]),
+                               row["原文"]).hex() == row["哈希值"] for row in rows), done.stderr)
     check("a reason is no formula", {row["理由"][:2] for row in rows} == {"", "'="})
     check("an export overwrites nothing", bank.log(*export).returncode == 1)
     check("its own line is stored before it is sent",
-          [(line["reason"], line["count"]) for line in stored_lines(bank.database)
+          [(line["reason"], line["count"]) for line in read_audit_entries(bank.database)
            if line["act"] == "log.take"] == [("季度审计", len(rows))])
 
 
@@ -249,7 +250,7 @@ def rewrite(db):
     previous = bytes(32)
     for n, text in db.execute("SELECT id, json FROM audit_line ORDER BY id").fetchall():
         changed = text.replace('"done"', '"role"') if n == 2 else text
-        previous = line_hash(previous, changed)
+        previous = audit_entry_hash(previous, changed)
         db.execute("UPDATE audit_line SET json = ?, hash = ? WHERE id = ?", (changed, previous, n))
 
 
@@ -258,7 +259,7 @@ def check_alterations(house, check):
     done = house.log("check")
     check(f"{house.side}: the log is whole",
           done.returncode == 0 and "日志完整" in done.stdout, done)
-    with opened(house.database) as db:
+    with open_sqlite(house.database) as db:
         try:
             db.execute("DELETE FROM audit_line")
             check("the database refuses to delete lines", False)
@@ -281,7 +282,7 @@ def check_against_the_chain(chain, bank, court, check):
             (bank, "rewritten", rewrite),
             (court, "cut", lambda db: db.execute("DELETE FROM audit_line WHERE id > 1"))):
         chain.stop(house.side)
-        with opened(house.database) as db:
+        with open_sqlite(house.database) as db:
             alter(db)
         chain.start(house.side)
         until(lambda name=house.side, word=verdict: f"audit log is {word}" in chain.log(name))
@@ -296,15 +297,16 @@ def check_named_people(chain, check):
     config, port = chain.chain / "bank/config.yaml", free_ports(1)
     with open(config, "a", encoding="utf-8") as file:
         file.write(f"pages_port: {port}\n")
-    house = Named(config)
+    house = NamedAccounts(config)
     chain.start_all()
-    house.open(port)
-    statuses = [send("POST", "log/file")[0] for send in (house.aud.call, house.aud.confirmed)]
+    house.sign_in_administrators(port)
+    statuses = [send("POST", "log/file")[0]
+                for send in (house.aud.call, house.aud.call_with_one_time_code)]
     line = next(line for line in house.aud.call("POST", "log", {"action": "log.take"})[1]["lines"]
                 if line["result"] == "done")
     check("a named auditor exports with a reason and a code",
           statuses == [422, 200] and line["reason"] == "按制度办理", (statuses, line))
-    said = house.person("qin", "officer", "云汀分行").call("POST", "suits/none/archive", {})[1]
+    said = house.add_staff("qin", "officer", "云汀分行").call("POST", "suits/none/archive", {})[1]
     check("the dialog for a reason has the act's name", said["action"] == "下载全部材料", said)
     check("the head of such an action does not wait ten minutes", until(
         lambda: house.aud.call("GET", "log")[1].get("head", {}).get("count", 0) >= line["n"]))
@@ -319,17 +321,17 @@ def check_named_people(chain, check):
 
 def main():
     check = Checks()
-    with Platform() as chain:
-        desk = Desk(chain)
+    with CourtPlatform() as chain:
+        desk = CaseCommands(chain)
         desk.branch = "云汀分行"
         bank = AuditedService("bank", desk.config)
         court = AuditedService("court", chain.chain / "court-high/platform.yaml")
         start_seal_service(chain, desk.config)
         desk.set_up()
-        chain.open_court()
+        chain.start_platform()
         bank.open("云汀分行", chain.chain / "bank/bank.sqlite", chain.socket)
         court.open("法院受理", chain.place / "platform/court.sqlite", chain.place / "court.sock")
-        add_account(desk.config, "cao", "曹文博", "officer", "远山支行", PASSWORD)
+        add_staff_account(desk.config, "cao", "曹文博", "officer", "远山支行", PASSWORD)
         drafts = check_reads(bank, desk, check)
         check_transaction(bank, drafts[0]["reference"], check)
         check_batches(bank, desk, drafts[1:3], check)

@@ -9,7 +9,7 @@ from pathlib import Path
 from support.consortium import COURTS, Checks, Consortium, count, rows, run
 from support.destruction import LATER, Caller, Office, order, records_by_matter, said
 from support.evidence_client import Api, open_api, repayment
-from support.recovery.backups import MASTERS, answer_of, make_key, restore
+from support.recovery.backups import MASTERS, make_backup_key, restore, run_for_json
 from support.waiting import until
 
 
@@ -26,7 +26,7 @@ def back_up_under_load(check, chain):
     for caller in callers:
         caller.start()
     until(lambda: all(caller.taken for caller in callers))
-    made = answer_of("backup", "--socket", chain.socket, "--to", chain.folder / "carried")
+    made = run_for_json("backup", "--socket", chain.socket, "--to", chain.folder / "carried")
     for caller in callers:
         caller.is_over = True
         caller.join()
@@ -38,7 +38,7 @@ def back_up_under_load(check, chain):
     sealed = left[0].read_bytes()
     check("nothing in it is plain", not any(
         plain in sealed for plain in (b"SQLite format", b"PRIVATE KEY", b"listen_port", b"vault/")))
-    checked = answer_of("backup", "check", chain.folder / "carried", "--socket", chain.socket)
+    checked = run_for_json("backup", "check", chain.folder / "carried", "--socket", chain.socket)
     check("it passes its check", checked.get("sum") == made["sum"] and before == rows(batch)
           and checked["records"] >= before + 4 and checked["originals"] > 0
           and checked["certificates"] >= min(before, 100), checked)
@@ -65,7 +65,7 @@ def refusals(check, chain, made):
     vast = run("backup", "check", chain.folder / "longer", "--socket", chain.socket)
     (chain.folder / "longer").unlink()
     check("no check that would stop intake", "停止受理" in said(vast), said(vast))
-    make_key(chain, "stranger")
+    make_backup_key(chain, "stranger")
     for what, done, words in [
             ("another key", restore(chain, made["file"], target, key="stranger"), "safe+"),
             ("no key", restore(chain, made["file"], target, key="cut"), "不是 guzheng keygen"),
@@ -125,7 +125,7 @@ def by_itself(check, chain, office):
     check("without keepers it asks for a copy of the master keys", "主密钥另有副本" in told, told)
     proved = state()["name"]
     (shelf / "notes.gzbackup").write_text("somebody else's")
-    names = [Path(answer_of("backup", "--config", office.config)["file"]).name for _ in range(3)]
+    names = [Path(run_for_json("backup", "--config", office.config)["file"]).name for _ in range(3)]
     del names[0]
     check("two are kept, the last that has passed a check, and what is not its own",
           shelved() == [proved, *names, "notes.gzbackup"], shelved())
@@ -139,7 +139,7 @@ def by_itself(check, chain, office):
     check("after a destruction one new backup is left", destroyed.returncode == 0 and until(
         lambda: state()["generation"] == 2) and shelved() == [state()["name"], "notes.gzbackup"],
           (said(destroyed), shelved()))
-    check("which passes", answer_of("backup", "check", "--config", office.config).get("sum")
+    check("which passes", run_for_json("backup", "check", "--config", office.config).get("sum")
           == state()["sum"])
     void = run("backup", "check", chain.folder / "void", "--socket", chain.socket)
     check("an earlier one is void", void.returncode == 1 and "backup_void" in said(void),
@@ -156,8 +156,8 @@ def courts(check, chain, keys):
     configure(high / "platform.yaml", keys)
     chain.start_program("court", "court", high / "platform.yaml")
     asked = ["--config", high / "platform.yaml"]
-    made = until(lambda: answer_of("court", "backup", "--to", new, *asked).get("file"))
-    checked = answer_of("court", "backup", "check", new, *asked)
+    made = until(lambda: run_for_json("court", "backup", "--to", new, *asked).get("file"))
+    checked = run_for_json("court", "backup", "check", new, *asked)
     check("the platform's backup passes", checked.get("file") == made, checked)
     foreign = run("backup", "check", made, "--socket", chain.socket)
     check("and is not the bank's", foreign.returncode == 1 and "不是本机构" in said(foreign))
@@ -171,7 +171,7 @@ def courts(check, chain, keys):
     lacking = run("backup", "--config", basic / "config.yaml", "--to", new)
     check("no backup without backup keys", lacking.returncode == 1 and "keygen" in said(lacking))
     configure(basic / "config.yaml", keys)
-    made = answer_of("backup", "--config", basic / "config.yaml", "--to", new)
+    made = run_for_json("backup", "--config", basic / "config.yaml", "--to", new)
     chain.kill(COURTS[2]), chain.kill(COURTS[1])
     done = restore(chain, made.get("file"), new / "witness")
     chain.start_program(COURTS[2], "witness", new / "witness/config.yaml")
@@ -185,7 +185,8 @@ def main():
     with Consortium() as chain:
         office = Office(chain, check)
         office.operators()
-        keys = f"backup_keys: {json.dumps([make_key(chain, 'safe'), make_key(chain, 'second')])}\n"
+        public_keys = [make_backup_key(chain, "safe"), make_backup_key(chain, "second")]
+        keys = f"backup_keys: {json.dumps(public_keys)}\n"
         configure(office.config, keys)
         (office.bank / "roots/stray.txt").symlink_to(office.bank / MASTERS[0])
         open_api(chain)

@@ -10,7 +10,7 @@ import subprocess
 from support.consortium import PROGRAM, Consortium, run
 from support.destruction import said
 from support.evidence_client import open_api
-from support.recovery.journaled_service import Caller, JournaledService, check
+from support.recovery.journaled_service import JournaledService, RecordPusher, check
 from support.waiting import until
 
 NEXT_YEAR = {"GUZHENG_TEST_CLOCK_OFFSET_S": str(400 * 24 * 3600)}
@@ -40,7 +40,7 @@ class Bank(JournaledService):
 
     def push(self, number):
         open_api(self.chain)
-        assert Caller(self.chain, number, self.acknowledged).push(number, None) == 201
+        assert RecordPusher(self.chain, number, self.acknowledged).push(number, None) == 201
 
     def start_refused(self):
         """What a start says that is expected to end by itself."""
@@ -167,7 +167,7 @@ def journal_forgotten(bank):
     check("a restore without a word on the journal restores, and warns", trial.returncode == 0
           and f"--journal {bank.far}" in said(trial) and "--without-journal" in said(trial),
           said(trial))
-    keys = run("keepers", "recover", "--config", bank.config, "--key", bank.key("k1"))
+    keys = run("keepers", "recover", "--config", bank.config, "--key", bank.key_path("k1"))
     checked = run("fsck", "--config", bank.config)
     check("such a trial can be checked", (keys.returncode, checked.returncode) == (0, 0),
           said(keys) + said(checked))
@@ -220,7 +220,7 @@ def journal_given_up(chain, bank):
         shutil.rmtree(bank.home)
         done = bank.restore(bank.shelf / newest, bank.home, "--without-journal")
         assert done.returncode == 0, said(done)
-        run("keepers", "recover", "--config", bank.config, "--key", bank.key("k1"))
+        run("keepers", "recover", "--config", bank.config, "--key", bank.key_path("k1"))
 
     newest = bank.shelved()[-2].name
     restore_alone()

@@ -10,17 +10,18 @@ from contextlib import closing
 from itertools import count
 
 from PIL import Image
-from support.bank.audit_log import stored_lines
-from support.bank.case_commands import Desk
+from support.bank.audit_log import read_audit_entries
+from support.bank.case_commands import CaseCommands
 from support.consortium import ROOT, Checks, Consortium, free_ports
-from support.court.court_client import Platform
-from support.court.party_case import GUARANTOR, Case, day
+from support.court.court_client import CourtPlatform
+from support.court.registered_suit import GUARANTOR, RegisteredSuit, date_in_days
 from support.http_api.route_table import BUDGETS, ROUTES
-from support.http_api.unfinished_requests import MIB, begin, begin_download, begin_upload
-from support.page_client import BOUNDARY, PageClient, form_of
-from support.suits.defendant_phones import PASSWORD, Phone
+from support.http_api.unfinished_requests import (
+    MIB, begin_download, begin_upload, send_request_headers)
+from support.page_client import BOUNDARY, PageClient, multipart_body
+from support.suits.defendant_phone_checks import PASSWORD, DefendantPhone
 from support.waiting import until
-from support.year.simulation import add_lines
+from support.year.simulation import append_lines
 
 from add_borrowers import parties
 
@@ -74,7 +75,7 @@ class Flood:
         self.link = http.client.HTTPConnection("127.0.0.1", client.port, timeout=120)
 
     def ask(self, route):
-        body = {"act": route.word or "none", "draft": {}}
+        body = {"act": route.body_act or "none", "draft": {}}
         self.link.request(route.method, re.sub(r"\{\w+\}", str(next(NAMES)), route.path),
                           json.dumps(body) if route.method == "POST" else None,
                           {**self.client.headers,
@@ -106,7 +107,7 @@ def walk_person(client, sign_in_again):
     sign_in_again()
     check_refused(Flood(client), routes)
     check(f"{client.side}: a route that does not exist counts as a read",
-          client.exchange("POST", "nothing", b"{}", is_unknown=True).status == 429)
+          client.send_request("POST", "nothing", b"{}", is_unknown=True).status == 429)
 
 
 def walk_stranger(client, doors):
@@ -186,18 +187,18 @@ def check_many_consents(phone):
 def check_audit_lines(chain, name, door, most):
     """Thousands of requests have named thousands of objects and addresses."""
     chain.stop(name)
-    lines = Counter(line["route"] for line in stored_lines(chain.databases[name].path)
+    lines = Counter(line["route"] for line in read_audit_entries(chain.databases[name].path)
                     if line.get("door") == door and line["route"] != f"POST /{door}/api/session")
     check(f"{door}: refusals and drafts add few lines to the audit log",
           0 < sum(lines.values()) < most, lines.most_common(5))
 
 
 def check_bank(chain):
-    desk, port = Desk(chain), free_ports(1)
-    add_lines(desk.config, f"pages_port: {port}")
+    desk, port = CaseCommands(chain), free_ports(1)
+    append_lines(desk.config, f"pages_port: {port}")
     desk.set_up()
     numbers = list(dict.fromkeys(row["证件号码"] for row in parties(chain.folder / "overdue")))
-    phones = [Phone(desk, port, number) for number in numbers[:3]]
+    phones = [DefendantPhone(desk, port, number) for number in numbers[:3]]
     check_uploads(phones, "grievances")
     check_stored_budgets(chain, *phones[:2])
     check_many_consents(phones[2])
@@ -243,7 +244,7 @@ def check_full_memory(keeper):
             return answer.status, answer.read().decode()
 
     def crowd_and_save():
-        links.append(begin(stranger, "POST", "draft", f"Content-Length: {MIB}"))
+        links.append(send_request_headers(stranger, "POST", "draft", f"Content-Length: {MIB}"))
         links[-1].sendall(b" " * (MIB - 1))
         return save()
 
@@ -260,15 +261,16 @@ def vary_accepted_requests(keeper):
     answers |= {keeper.call("POST", "draft", {"draft": {}, "reference": str(n)})[0]
                 for n in range(50)}
     check("a reference that no route reads is ignored", answers == {200}, answers)
-    form = form_of(b"{}", {}), f"multipart/form-data; boundary={BOUNDARY}"
+    form = multipart_body(b"{}", {}), f"multipart/form-data; boundary={BOUNDARY}"
     check("a form is no way to log a sign-out that has not happened",
-          keeper.exchange("POST", "with-files/session/end", *form, is_unknown=True).status == 404)
+          keeper.send_request("POST", "with-files/session/end", *form,
+                              is_unknown=True).status == 404)
 
 
 def check_endless_sign_ins(case):
     """The guarantor has used up her sign-ins. Each check of her right code is still a write."""
-    case.enter_step("clerk", "served", party=3)
-    code = case.act("clerk", 3, "hand_out")[1]["code"]
+    case.add_docket_entry("clerk", "served", party=3)
+    code = case.post_defendant_action("clerk", 3, "hand_out")[1]["code"]
     client = PageClient(case.page.port, "party")
     client.headers["X-Forwarded-For"] = next(ADDRESSES)
     body = {"case_number": case.number, "number": GUARANTOR, "code": code}
@@ -278,19 +280,20 @@ def check_endless_sign_ins(case):
 
 
 def check_court(chain):
-    case = Case(chain)
-    case.enter_step("clerk", "served", party=2)
-    keeper = case.keeper()
+    case = RegisteredSuit(chain)
+    case.add_docket_entry("clerk", "served", party=2)
+    keeper = case.sign_in_shopkeeper()
     check_uploads([keeper], "papers")
     check_downloads(keeper)
     check_bodies(keeper)
     check_full_memory(keeper)
     vary_accepted_requests(keeper)
-    walk_person(keeper, lambda: keeper.headers.update(case.keeper().headers))
-    answer = case.act("clerk", 2, "hand_in", photo(0), name="收条", on=day(0))
+    walk_person(keeper, lambda: keeper.headers.update(case.sign_in_shopkeeper().headers))
+    answer = case.post_defendant_action("clerk", 2, "hand_in", photo(0), name="收条",
+                                        on=date_in_days(0))
     check("the clerk still enters what he hands in on paper", answer[0] == 200, answer)
-    entries = [case.try_entry(ticket=case.page.ticket(case.number, GUARANTOR))
-               for _ in range(BUDGETS["sign_in"].requests + 1)]
+    entries = [case.try_defendant_sign_in(ticket=case.page.get_sign_in_ticket(
+        case.number, GUARANTOR)) for _ in range(BUDGETS["sign_in"].requests + 1)]
     check("sign-ins are limited too", {status for status, _ in entries[:-1]} == {200}
           and OTHER_WAY["party"] in entries[-1][1].get("detail", ""), entries[-1])
     check_endless_sign_ins(case)
@@ -302,7 +305,7 @@ def main():
     check_table()
     with Consortium() as chain:
         check_bank(chain)
-    with Platform() as chain:
+    with CourtPlatform() as chain:
         check_court(chain)
     check.finish()
 

@@ -9,12 +9,15 @@ import random
 import threading
 import time
 
-from support.bank.case_commands import Desk
+from support.bank.case_commands import CaseCommands
 from support.consortium import Checks, Consortium
 from support.court.court_commands import configure_case_system
-from support.court.courts import KILLS, LOANS, SETTLED_S, SOAK, Courts, approved, file_all, filings
-from support.suits.defendant_phones import check_service, check_silence, suit_with_guarantor
-from support.suits.suit_progress import check_progress
+from support.court.court_services import (
+    KILLS, LOANS, SETTLED_S, SOAK, CourtServices, draft_and_approve_all, file_and_accept_suits,
+    filing_statuses)
+from support.suits.defendant_phone_checks import (
+    check_stale_court_data_shown, check_whole_case_on_phones, find_suit_with_guarantor)
+from support.suits.suit_progress import check_deadlines_of_all_stages
 from support.waiting import until
 
 from route_access import RouteClients, check_route_access
@@ -39,8 +42,8 @@ def kill_at_random(chain, courts, over):
 def differences(desk, courts):
     """Returns the members of each suit's status on which court and bank differ."""
     found = []
-    for reference, ours in until(lambda: filings(desk)).items():
-        theirs = json.loads(courts.clerk(ours["court"], "show", reference)[1])["status"]
+    for reference, ours in until(lambda: filing_statuses(desk)).items():
+        theirs = json.loads(courts.run_as_clerk(ours["court"], "show", reference)[1])["status"]
         found += [(reference, name, theirs.get(name), ours.get(name))
                   for name in theirs | ours if theirs.get(name) != ours.get(name)]
     return found
@@ -51,19 +54,19 @@ def main():
     print(f"seed {SEED}")
     with Consortium() as chain:
         doors = RouteClients(chain)
-        courts, desk, over = Courts(chain), Desk(chain), threading.Event()
+        courts, desk, over = CourtServices(chain), CaseCommands(chain), threading.Event()
         courts.start("cases")
         courts.start("court")
         desk.set_up()
         if LOANS:
             chain.submit(courts.loans)
-        references = approved(desk)
+        references = draft_and_approve_all(desk)
         check("suits to file", len(references) >= (50 if SOAK else 4), len(references))
-        followed = next(r for r in references if r != suit_with_guarantor(desk)[0])
+        followed = next(r for r in references if r != find_suit_with_guarantor(desk)[0])
         references.remove(followed)
         threading.Thread(target=kill_at_random, args=(chain, courts, over)).start()
         begin = time.monotonic()
-        told = file_all(desk, courts, references)
+        told = file_and_accept_suits(desk, courts, references)
         check("each has a case number", sorted(told) == sorted(references) and all(
             "case_number" in status for status in told.values()), told)
         print(f"{len(told)} suits, {KILLS} kills, {time.monotonic() - begin:.0f} s")
@@ -71,16 +74,16 @@ def main():
         configure_case_system(chain,
                               court_step_s=0)  # A restarted case system would drop answers again.
         chain.wait_ready()
-        numbers = {r: s["case_number"] for r, s in filings(desk).items()}
+        numbers = {r: s["case_number"] for r, s in filing_statuses(desk).items()}
         cases = courts.cases()
         check("the case system has each once", len(cases) == len(references) and
               {case["number"] for case in cases} == set(numbers.values()), (cases, numbers))
         # The deliveries of the loans' records still change the statuses for a while.
         until(lambda: differences(desk, courts), lambda found: not found)
-        check_progress(desk, courts, followed, check)
-        phone, served = check_service(desk, courts, check)
+        check_deadlines_of_all_stages(desk, courts, followed, check)
+        phone, served = check_whole_case_on_phones(desk, courts, check)
         check_route_access(doors, courts.pages_port, served, check)
-        check_silence(chain, phone, check)
+        check_stale_court_data_shown(chain, phone, check)
     check.finish()
 
 

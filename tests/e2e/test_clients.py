@@ -18,10 +18,10 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
-from support.bank.case_commands import run_with_input
-from support.callers import PASSWORD, TEMPLATES, Gateway, SignedPort
+from support.bank.case_commands import run_with_stdin
+from support.callers import PASSWORD, TEMPLATES, NginxGateway, SignedPort
 from support.consortium import ROOT, Checks, free_ports
-from support.court.court_client import Platform
+from support.court.court_client import CourtPlatform
 from support.waiting import is_listening, until
 
 CALLER = "core.bank"
@@ -137,8 +137,8 @@ class ClientSetup:
         caller = calls.admit(CALLER, "gm")
         self.open_court(f"https://localhost:{port}", caller.vkey)
         self.bank_line, self.court_line = FaultyProxy(calls.port), FaultyProxy(chain.court_port)
-        self.gateway = Gateway(chain.folder / "gateway")
-        self.gateway.certificate("localhost")
+        self.gateway = NginxGateway(chain.folder / "gateway")
+        self.gateway.issue_certificate("localhost")
         config = self.gateway.write_config(calls.port + 1, self.bank_line.server_port)
         config.write_text(config.read_text("utf-8").removesuffix("}\n") + court_gateway(
             self.gateway.folder, port, self.court_line.server_port) + "}\n", "utf-8")
@@ -160,11 +160,11 @@ class ClientSetup:
                           "gateway_header: X-Guzheng-Filer\n", "utf-8")
         self.chain.start("court")
         until(lambda: is_listening(self.chain.court_port))
-        run_with_input(PASSWORD, "court", "account", "add", "--config", config, "--name", "clerk",
+        run_with_stdin(PASSWORD, "court", "account", "add", "--config", config, "--name", "clerk",
                        "--person", "clerk", "--branch", "鲁9902", "--role", "clerk", "--by", "test")
 
     def identity(self, name, key_file, vkey):
-        certificate, key = self.gateway.certificate(name)
+        certificate, key = self.gateway.issue_certificate(name)
         return {"SIGNING_KEY": key_file, "VKEY": vkey, "TLS_CERT": certificate, "TLS_KEY": key}
 
 
@@ -270,13 +270,14 @@ def check_keys(check, world, readme):
               and readme.run(f"openssl pkey -check -noout -in {key_file}").returncode == 0, made)
         again = readme.run(f"{keygen} {key_file}")
         check("it overwrites no key", again.returncode == 1 and key_file.read_bytes() == pem, again)
-        status, answer = world.calls.register(made.stdout, sources=f"{readme.language}-{suite}")
+        status, answer = world.calls.register_caller(made.stdout,
+                                                     sources=f"{readme.language}-{suite}")
         done = readme.run(f"{readme.example} push {name}",
                           **world.identity(name, key_file, made.stdout))
         check("the bank verifies its signature, and the client shows that approval is awaited",
               status == 200 and is_refused(done, "401 key_unknown")
               and re.search(r'"caller_state": ?"waiting"', done.stderr), (answer, done))
-        known = world.calls.caller("known.bank", suite, key_number=len(suite))
+        known = world.calls.make_caller("known.bank", suite, key_number=len(suite))
         done = readme.run(f"{readme.example} vkey known.bank {known.key_file}")
         check("it prints the same public line as guzheng keygen",
               done.stdout == f"{known.vkey}\n", done)
@@ -308,7 +309,7 @@ def sign_callback(key, url, body, created):
 
 
 def check_callbacks(check, world, readme):
-    done = run_with_input(PASSWORD, "court", "supplement", readme.reference,
+    done = run_with_stdin(PASSWORD, "court", "supplement", readme.reference,
                           "--reason", "identity_unclear", "--user", "clerk",
                           "--socket", world.chain.place / "court.sock")
     assert done.returncode == 0, done
@@ -328,7 +329,7 @@ def check_callbacks(check, world, readme):
 
 def main():
     check = Checks()
-    with Platform() as chain:
+    with CourtPlatform() as chain:
         world = ClientSetup(chain)
         for language in sys.argv[1:] or ["c", "python", "java"]:
             readme = Readme(world, language)

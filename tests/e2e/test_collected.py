@@ -8,13 +8,14 @@ import sys
 import time
 from argparse import Namespace
 
-from support.bank.bank_pages import Pages
+from support.bank.bank_pages import BankPageClient
 from support.consortium import ROOT, Checks, Consortium, count, free_ports, run
 from support.evidence_client import Api
-from support.robots.collecting_bank import (
-    PASSWORDS, SYSTEMS, Bank, check_conflicts, expected_outcomes, need_engine)
+from support.robots.bank_with_robots import (
+    PASSWORDS, SYSTEMS, BankWithRobots, check_planted_conflicts, expected_conflict_outcomes,
+    skip_without_ocr_engine)
 from support.robots.fake_robot import FakeRobot
-from support.robots.legacy_systems import make_data
+from support.robots.legacy_systems import write_sandbox_loans
 from support.vouchers import records
 from support.waiting import until
 
@@ -39,7 +40,7 @@ class Truth:
 
 def check_record(bank, check, number):
     """The file of the record opens, and has the data and the pages' pictures in it."""
-    record = bank.records(number)[0]["id"]
+    record = bank.collected_records(number)[0]["id"]
     folder = bank.chain.folder / "certificate"
     folder.mkdir()
     made = run("certificate", "--socket", bank.chain.socket, "--all", "-o", folder / "c.gzcert",
@@ -51,9 +52,10 @@ def check_record(bank, check, number):
 
 
 def check_page(bank, check, truth, port):
-    number = next(p["contract_no"] for p in expected_outcomes(truth)[0] if p["field"] == "phone")
-    record = bank.records(number)[0]
-    pages = Pages(port, password=PASSWORDS["yu"])
+    number = next(p["contract_no"]
+                  for p in expected_conflict_outcomes(truth)[0] if p["field"] == "phone")
+    record = bank.collected_records(number)[0]
+    pages = BankPageClient(port, password=PASSWORDS["yu"])
     answer = until(lambda: pages.ask("GET", f"loans/{record['matter']}/collected"),
                    lambda got: got[0] == 200, seconds=SCREEN_S)
     page = answer[1]
@@ -63,19 +65,20 @@ def check_page(bank, check, truth, port):
           and any(f["source"]["picture"] for f in page["facts"])
           and stops == ["conflict_phone"], page)
     check("nothing else lies below a loan",
-          pages.exchange("GET", f"loans/{record['matter']}/other", is_unknown=True).status == 404)
+          pages.send_request("GET", f"loans/{record['matter']}/other",
+                             is_unknown=True).status == 404)
 
 
 def check_decision(bank, check, truth):
-    planted, wanted = expected_outcomes(truth)
+    planted, wanted = expected_conflict_outcomes(truth)
     number = next(p["contract_no"] for p in planted if p["field"] == "phone")
     assert wanted[number] == "stop"
-    draft = bank.draft(number, "--decide", "conflict_phone=已电话核实")[number]
+    draft = bank.draft_suits(number, "--decide", "conflict_phone=已电话核实")[number]
     findings = {f["code"]: f for f in draft["findings"]}
     check("a person decides about a conflict with a reason", draft["outcome"] == "drafted"
           and findings["conflict_phone"]["decision"] == "已电话核实", draft)
     closed = next(p["contract_no"] for p in planted if p["here"] == "已注销")
-    draft = bank.draft(closed, "--decide", "conflict_closed=继续")[closed]
+    draft = bank.draft_suits(closed, "--decide", "conflict_closed=继续")[closed]
     check("but nobody sues who is not there any more", draft["outcome"] == "stopped", draft)
 
 
@@ -94,10 +97,10 @@ def check_corrections(bank, check, truth, drafts):
         shown = bank.ask("case", "yu", "show", drafts[number]["reference"], "--json")[1]
         return json.loads(shown)["suit"]["defendants"]
 
-    wanted = expected_outcomes(truth)[1]
+    wanted = expected_conflict_outcomes(truth)[1]
     number = next(n for n, d in drafts.items() if "reference" in d and wanted.get(n) != "stop"
                   and "name" in defendants(n)[0])
-    first, collection = defendants(number)[0], bank.records(number)[0]
+    first, collection = defendants(number)[0], bank.collected_records(number)[0]
     is_person = first["kind"] == "person"
     label, member = ("工作单位", "employer") if is_person else ("注册地", "registered")
     whose = first.get("credit_code") or first["id_number"]
@@ -108,7 +111,7 @@ def check_corrections(bank, check, truth, drafts):
               word in refusal, refusal)
     refusals = [correct(bank, number, collection, f"{whose}的{label}", "云汀市新处"),
                 correct(bank, number, party, "手机号", "15400000001")]
-    draft = bank.draft(number)[number]
+    draft = bank.draft_suits(number)[number]
     levels = {f["code"]: f["level"] for f in draft["findings"]}
     check("a dead telephone that old systems still have is a notice, and no stop",
           draft["outcome"] == "drafted" and levels["conflict_phone"] == "提醒", (refusals, draft))
@@ -118,28 +121,28 @@ def check_corrections(bank, check, truth, drafts):
 
 
 def main():
-    need_engine()
+    skip_without_ocr_engine()
     check = Checks()
     with Consortium() as chain:
-        data = make_data(chain.folder / "data", LOANS)
+        data = write_sandbox_loans(chain.folder / "data", LOANS)
         truth = Truth(chain.folder, data)
         port = free_ports(1)
-        bank = Bank(chain, truth, port)
+        bank = BankWithRobots(chain, truth, port)
         chain.start_all()
         assert count(chain.submit(data), "refused") == 0
         nobody = chain.folder / "account.yaml"
         nobody.touch(0o600)
         nobody.write_text("地址: '-'\n", "utf-8")
-        bank.lend_accounts(dict.fromkeys(SYSTEMS, nobody))
+        bank.register_robot_accounts(dict.fromkeys(SYSTEMS, nobody))
         numbers = sorted(n for n, loan in truth.ledger.loans.items() if loan["days"] > 0)
         status, said, why = bank.ask("robot", "yu", "collect", *numbers)
         check("robots take the list of contract numbers", status == 0, said + why)
         robot = FakeRobot(chain.socket, truth.ledger, truth.archive, truth.customer)
-        check("three tasks a loan", robot.work() == 3 * len(numbers))
-        until(lambda: all(bank.is_gathered(n) for n in numbers), seconds=GATHER_S)
-        check("one record a loan", all(len(bank.records(n)) == 1 for n in numbers))
-        drafts = bank.draft(*numbers)
-        check_conflicts(truth, check, drafts)
+        check("three tasks a loan", robot.run_all_tasks() == 3 * len(numbers))
+        until(lambda: all(bank.are_robot_records_published(n) for n in numbers), seconds=GATHER_S)
+        check("one record a loan", all(len(bank.collected_records(n)) == 1 for n in numbers))
+        drafts = bank.draft_suits(*numbers)
+        check_planted_conflicts(truth, check, drafts)
         check_record(bank, check, numbers[0])
         check_page(bank, check, truth, port)
         check_decision(bank, check, truth)

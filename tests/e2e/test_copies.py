@@ -56,8 +56,9 @@ def waits(status):
 
 
 def goes_on(check, what, bank, part):
-    check(f"{what}: a batch is accepted", bank.submit(part, wait=False), bank.log()[-500:])
-    status = bank.until(is_published)
+    check(f"{what}: a batch is accepted", bank.submit_new_batch(part, wait=False),
+          bank.log()[-500:])
+    status = bank.wait_for_status(is_published)
     check(f"{what}: the courts cosign it, and nobody is asked",
           is_published(status) and not waits(status), status)
 
@@ -77,7 +78,7 @@ def nothing_is_asked(check, chain, first):
     first.start()
     goes_on(check, "the bank", first, 1)
     for part in (2, 3):
-        first.submit(part, wait=False)
+        first.submit_new_batch(part, wait=False)
         first.kill()
         first.start()
         goes_on(check, f"killed and started again ({part})", first, part + 10)
@@ -113,7 +114,7 @@ def refusals(check, chain):
 def appends_nothing(check, old, other):
     """The old folder beside the bank that has gone on."""
     old.start()
-    status = old.until(waits)
+    status = old.wait_for_status(waits)
     check("a copy that comes back waits for a person", waits(status) and
           status["publishing"] == "stopped" and status["comeback"]["folder"] == str(old.folder),
           status)
@@ -122,12 +123,12 @@ def appends_nothing(check, old, other):
           f"--old-is-off {old.folder}" in said.stdout, said.stdout)
     check("so does its log", "no other copy of it runs" in old.log(), old.log()[-800:])
     size = status["log"]["size"]
-    check("intake goes on", old.submit(6, wait=False))
+    check("intake goes on", old.submit_new_batch(6, wait=False))
     wire = urllib.request.urlopen(other.url + "/submission/ccb.sd/1", timeout=20).read()
-    check("what others send is put off", old.post(wire) == 503)
-    check("the other one answers it", other.post(wire) == 200)
+    check("what others send is put off", old.post_submission(wire) == 503)
+    check("the other one answers it", other.post_submission(wire) == 200)
     goes_on(check, "the one that has gone on", other, 7)
-    status = old.until(lambda s: s["records"]["outbox"] > 0)
+    status = old.wait_for_status(lambda s: s["records"]["outbox"] > 0)
     check("the copy has appended nothing", status["log"]["size"] == size and waits(status), status)
     found = run("find", "--socket", old.socket, "--json", "--from", "2020-01-01", "--to",
                 "2099-12-31").stdout.splitlines()
@@ -145,7 +146,7 @@ def imported_meanwhile(check, old, other):
     goes_on(check, "the other one, after that", other, 8)
     old.stop()
     old.start()
-    check("neither import nor restart is a confirmation", waits(old.until(waits)))
+    check("neither import nor restart is a confirmation", waits(old.wait_for_status(waits)))
 
 
 def confirmed(check, chain, old, other):
@@ -156,13 +157,13 @@ def confirmed(check, chain, old, other):
     check("a person confirms", done.returncode == 0 and "王敏" in done.stdout, done.stderr)
     # The bank wanted an import before, too. It compares again once it has seen the confirmation.
     until(lambda: "says a person: going on" in old.log())
-    status = old.until(lambda s: s["wants_import"])
+    status = old.wait_for_status(lambda s: s["wants_import"])
     check("what the other one has appended since is to be imported", status["wants_import"] and
           not waits(status), status)
     done = run("import", "--socket", old.socket, "--by", "王敏", "--unnoted")
     check("it is, and nothing else is missing", done.returncode == 0 and done.stderr == "",
           done.stderr)
-    status = old.until(is_published)
+    status = old.wait_for_status(is_published)
     check("what waited is published", is_published(status), status)
     goes_on(check, "the copy", old, 9)
     log = run("hold", "log", "--config", old.folder / "config.yaml").stdout
@@ -184,13 +185,13 @@ def started_together(check, chain, one):
     other = BankCopy(chain, twin, free_ports(2))
     one.start()
     other.start()
-    status = other.until(lambda s: s["publishing"] == "running")
+    status = other.wait_for_status(lambda s: s["publishing"] == "running")
     check("a twin asks nobody at its start", not waits(status), status)
     goes_on(check, "the first one to append", one, 21)
-    status = other.until(lambda s: waits(s) and s["publishing"] == "stopped")
+    status = other.wait_for_status(lambda s: waits(s) and s["publishing"] == "stopped")
     check("the twin notices it, and waits for a person", waits(status) and
           status["publishing"] == "stopped", status)
-    check("its intake goes on", other.submit(22, wait=False))
+    check("its intake goes on", other.submit_new_batch(22, wait=False))
     goes_on(check, "the first one, beside that", one, 23)
     other.stop()
 
@@ -198,12 +199,12 @@ def started_together(check, chain, one):
 def another_asks_again(check, other):
     """The one that was off is older now. Whoever confirms while it does not run is heard too."""
     other.start()
-    check("another copy asks again", waits(other.until(waits)))
+    check("another copy asks again", waits(other.wait_for_status(waits)))
     other.stop()
     done = run("restore", "--old-is-off", other.folder)
     check("confirmed while it is off", done.returncode == 0, done.stderr)
     other.start()
-    status = other.until(lambda s: s["wants_import"])
+    status = other.wait_for_status(lambda s: s["wants_import"])
     check("it asks no more", status["wants_import"] and not waits(status), status)
     run("import", "--socket", other.socket, "--by", "王敏", "--unnoted")
     goes_on(check, "that copy", other, 20)

@@ -3,10 +3,10 @@
 server, and that each command works there or tells why it cannot."""
 import json
 
-from support.bank.case_commands import run_with_input
+from support.bank.case_commands import run_with_stdin
 from support.consortium import count, free_ports, run
-from support.court.court_client import Platform
-from support.recovery.movable_database import MovableDatabase, check, expect
+from support.court.court_client import CourtPlatform
+from support.recovery.database_move import DatabaseMoveSetup, check, check_command_result
 
 import postgres
 
@@ -52,19 +52,20 @@ def check_address(bank, port):
     found = judged(url)
     check("a good server only lacks a standby", not found["defects"] + found["unreachable"]
           and found["warnings"].count("database_url") == 1 and "备库" in found["warnings"], found)
-    expect("no keys to replace yet", bank.run("make-master", "--replace", "--by", "test"), 1,
-           "尚无数据库")
+    check_command_result("no keys to replace yet",
+                         bank.run("make-master", "--replace", "--by", "test"), 1, "尚无数据库")
     check("neither has made tables",
           bank.server.sql("SELECT to_regnamespace('business')", "bank") == "")
 
 
 def check_first_start(chain, bank, court):
-    expect("an account before the first start", run_with_input(
+    check_command_result("an account before the first start", run_with_stdin(
         "a long enough password", "account", "add", "--config", bank.config, "--name", "yu",
         "--person", "yu", "--branch", "青棠支行", "--role", "officer", "--by", "test"), 0)
-    expect("the platform's tables before its master key", court.run("court", "account", "list"), 0)
+    check_command_result("the platform's tables before its master key",
+                         court.run("court", "account", "list"), 0)
     chain.start_all()
-    chain.open_court()
+    chain.start_platform()
     check("records are taken", count(chain.submit(chain.batch(loans=1)[0]), "accepted") > 0)
     alarms = chain.status()["alarms"]
     check("no file is made or missed", not list(chain.chain.rglob("*.sqlite*"))
@@ -73,31 +74,32 @@ def check_first_start(chain, bank, court):
         found = findings(house)
         check(f"{house.name}: no defect beside the process", not found["defects"], found)
     chain.stop_all()
-    expect("fsck", bank.run("fsck"), 0, "(clean)")
-    expect("the account is there", bank.run("account", "list"), 0, "yu")
+    check_command_result("fsck", bank.run("fsck"), 0, "(clean)")
+    check_command_result("the account is there", bank.run("account", "list"), 0, "yu")
 
 
 def check_short_moves(bank):
     """test_database_move.py has the long way."""
-    expect("to SQLite", bank.move("sqlite"), 0, "(moved)")
-    bank.is_refused("on the server left", "请删除该行")
+    check_command_result("to SQLite", bank.run_move_command("sqlite"), 0, "(moved)")
+    bank.check_start_refused("on the server left", "请删除该行")
     bank.server.sql("UPDATE business.account SET person = 'xue'", "bank")
-    expect("other data is not overwritten", bank.move("postgres"), 1, "(not empty)", "的 person")
+    check_command_result("other data is not overwritten", bank.run_move_command("postgres"), 1,
+                         "(not empty)", "的 person")
     bank.server.sql("DROP DATABASE bank")
     bank.server.create_database("bank")
-    expect("to PostgreSQL", bank.move("postgres"), 0, "(moved)")
-    expect("where the account is", bank.run("account", "list"), 0, "yu")
+    check_command_result("to PostgreSQL", bank.run_move_command("postgres"), 0, "(moved)")
+    check_command_result("where the account is", bank.run("account", "list"), 0, "yu")
 
 
 def check_losses(court):
     master = court.config.with_name("platform-master.key")
     master.unlink()
     finds("a lost master key", findings(court), "defects", "勿新建")
-    court.is_refused("without it", "(vault)")
+    court.check_start_refused("without it", "(vault)")
     check("and no other is made", not master.exists())
-    court.name_database(None)
+    court.set_database_url(None)
     finds("a removed database_url", findings(court), "defects", "请恢复该行")
-    court.is_refused("without it", "请恢复该行")
+    court.check_start_refused("without it", "请恢复该行")
     check("and no file is made", not court.files[0].exists())
 
 
@@ -110,18 +112,18 @@ def check_absent_server(bank, port):
                           (["make-master", "--replace", "--by", "test"], 1),
                           (["keepers", "recover", "--key", key, "--from", bank.folder], 1),
                           (["database", "move", "--to", "sqlite"], 1)):
-        expect(f"{words[0]} names it", bank.run(*words), status, str(port))
+        check_command_result(f"{words[0]} names it", bank.run(*words), status, str(port))
 
 
 def main():
     port = free_ports(1)
-    with postgres.throw_away(port=port) as server, Platform() as chain:
-        bank = MovableDatabase("bank", chain.chain / "bank/config.yaml", chain.chain / "bank",
-                               server)
-        court = MovableDatabase("court", chain.place / "platform.yaml", chain.place / "platform",
-                                server)
+    with postgres.throw_away(port=port) as server, CourtPlatform() as chain:
+        bank = DatabaseMoveSetup("bank", chain.chain / "bank/config.yaml", chain.chain / "bank",
+                                 server)
+        court = DatabaseMoveSetup("court", chain.place / "platform.yaml", chain.place / "platform",
+                                  server)
         for house in (bank, court):
-            house.name_database(house.name)
+            house.set_database_url(house.name)
         check_address(bank, port)
         check_first_start(chain, bank, court)
         check_short_moves(bank)

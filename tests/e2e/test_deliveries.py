@@ -18,14 +18,15 @@ from datetime import datetime, timedelta
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from urllib.parse import parse_qs, urlsplit
 
-from support.bank.case_commands import Desk
-from support.case_news import tell
+from support.bank.case_commands import CaseCommands
+from support.case_system_events import report_case_event
 from support.consortium import PROGRAM, Checks, Consortium, run
-from support.court.courts import SOAK, Courts, file_all
+from support.court.court_services import SOAK, CourtServices, file_and_accept_suits
 from support.evidence_client import Api, batch, lines, wait_published
-from support.suits.defendant_phones import CHINA, Phone, staff_pages, suit_with_guarantor
+from support.suits.defendant_phone_checks import (
+    CHINA, DefendantPhone, find_suit_with_guarantor, sign_in_officer)
 from support.waiting import is_listening, until
-from support.year.simulation import add_lines, set_clock, shifted_now
+from support.year.simulation import append_lines, set_simulated_date, simulated_unix_time
 
 check = Checks()
 COUNTED = {f"loan.{kind}" for kind in ("contract", "party", "drawdown", "repayment_plan",
@@ -102,8 +103,8 @@ class Gateway(BaseHTTPRequestHandler):
 class DeliverySetup:
     def __init__(self, chain):
         self.chain, self.first = chain, datetime.now(CHINA).date() + timedelta(days=1)
-        set_clock(self.first)
-        self.courts, self.desk, self.events = Courts(chain, 0), Desk(chain), 0
+        set_simulated_date(self.first)
+        self.courts, self.desk, self.events = CourtServices(chain, 0), CaseCommands(chain), 0
         (self.courts.loans / "behaviour.json").write_text('{"settings": {"court_step_s": 0}}')
         Gateway.court_port = chain.base_port + 5
         gateway = ThreadingHTTPServer(("127.0.0.1", 0), Gateway)
@@ -113,9 +114,9 @@ class DeliverySetup:
             f":{Gateway.court_port}\n", f":{gateway.server_port}\n"), "utf-8")
         self.courts.start("cases")
         self.courts.start("court")
-        self.desk.set_up(shifted_now())
+        self.desk.set_up(simulated_unix_time())
         self.desk.ask("yu", "draft", "--all")
-        self.suit, self.people = suit_with_guarantor(self.desk)
+        self.suit, self.people = find_suit_with_guarantor(self.desk)
         self.text = self.shown()["suit"]
         self.join_matter()
 
@@ -131,7 +132,7 @@ class DeliverySetup:
 
     def go_to_day(self, n):
         self.chain.stop_all()
-        set_clock(self.day(n))
+        set_simulated_date(self.day(n))
         self.courts.start("cases")
         self.courts.start("court")
         self.chain.start_all()
@@ -143,7 +144,7 @@ class DeliverySetup:
 
     def item(self, kind, fields, **more):
         contract = self.text["contract"]["no"]
-        now = datetime.fromtimestamp(shifted_now() - 60, CHINA).isoformat()
+        now = datetime.fromtimestamp(simulated_unix_time() - 60, CHINA).isoformat()
         return {"source": "demo", "kind": kind, "matter": contract,
                 "fields": {"contract_no": contract, "occurred_at": now, **fields}, **more}
 
@@ -228,7 +229,7 @@ def check_verifiers(w, deliveries):
 def check_first_delivery(w):
     check("the reviewer is told of the deliveries", "全部记录" in w.shown()["delivery_notice"])
     w.desk.ask("feng", "approve", w.suit, "--confirm")
-    zips = w.delivered(lambda: file_all(w.desk, w.courts, [w.suit]))
+    zips = w.delivered(lambda: file_and_accept_suits(w.desk, w.courts, [w.suit]))
     entries, answer = [e for d in zips for e in d.entries], zips[-1].answer
     tally, last = entries[0], len(entries) - JOINED
     check("the first delivery has the whole chain of both matters, and ends with a tally",
@@ -286,10 +287,11 @@ def audited(w):
 
 
 def check_customer(w, number):
-    phone = Phone(w.desk, w.courts.pages_port, w.people[0])
+    phone = DefendantPhone(w.desk, w.courts.pages_port, w.people[0])
     route = f"loans/{until(lambda: phone.ask('home')['loans'])[0]['id']}/data"
     check("deliveries reveal no suit before its service", phone.ask(route)["deliveries"] == [])
-    tell(w.courts.case_port, number, "送达", who=w.text["defendants"][0]["name"], result="已签收")
+    report_case_event(w.courts.case_port, number, "送达", who=w.text["defendants"][0]["name"],
+                      result="已签收")
     [told] = until(lambda: phone.ask(route)["deliveries"])
     check("afterwards the borrower reads who has his records",
           told["on"] == w.day(0) and "人民法院" in told["text"], told)
@@ -298,7 +300,8 @@ def check_customer(w, number):
 
 
 def check_calendar(w, number):
-    tell(w.courts.case_port, number, "开庭", hearing=f"{w.day(9)} 14:30", room="第3法庭")
+    report_case_event(w.courts.case_port, number, "开庭", hearing=f"{w.day(9)} 14:30",
+                      room="第3法庭")
     until(lambda: "hearing" in w.docket())
     for what, n in (("after seven days", 8), ("on the hearing's day", 9)):
         new = w.delivered(lambda n=n: w.go_to_day(n))[-1]
@@ -372,7 +375,7 @@ def restore_bank(w):
 
 def check_setting_and_restored_bank(w):
     w.copy("bank", w.desk.config.parent)
-    add_lines(w.desk.config, "deliver_records: false")
+    append_lines(w.desk.config, "deliver_records: false")
     restart_bank(w)
     check("the setting turns the deliveries off", w.stays_quiet(lambda: w.repay("500.00")))
     restore_bank(w)
@@ -396,8 +399,8 @@ def check_end(w, number):
     until(lambda: w.shown()["delivery"].keys() == {"delivered_at"})
     Gateway.refusal = 0
     check("after a 409 the deliveries wait for news from the court", w.delivered(
-        lambda: tell(w.courts.case_port, number, "举证期限", until=w.day(30))))
-    tell(w.courts.case_port, number, "裁判", kind="民事判决书", days=10)
+        lambda: report_case_event(w.courts.case_port, number, "举证期限", until=w.day(30))))
+    report_case_event(w.courts.case_port, number, "裁判", kind="民事判决书", days=10)
     until(lambda: "decision" in w.docket())
     check("the judgment ends the deliveries", w.stays_quiet(lambda: w.repay("600.00"))
           and "next_at" not in w.shown()["delivery"] and "fault" not in w.shown()["delivery"])
@@ -407,7 +410,7 @@ def main():
     with Consortium() as chain:
         w = DeliverySetup(chain)
         last = check_first_delivery(w)
-        number = staff_pages(w.desk, w.courts).ask(f"suits/{w.suit}")["filed"]["case_number"]
+        number = sign_in_officer(w.desk, w.courts).ask(f"suits/{w.suit}")["filed"]["case_number"]
         check_repayment(w, last)
         check_customer(w, number)
         w.copy("court", w.courts.place / "platform")

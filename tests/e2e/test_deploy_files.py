@@ -7,7 +7,7 @@ import ssl
 import subprocess
 
 from support.consortium import COURTS, ROOT, Checks, free_ports, run
-from support.install.new_consortium import NewConsortium
+from support.install.new_consortium import InstalledConsortium
 from support.signed_pdf import KEYS, openssl
 from support.waiting import is_listening, until
 
@@ -17,7 +17,7 @@ check = Checks()
 def check_platform_address(new):
     for address in ("https://10.1.0.3", "https://127.0.0.1:8443"):
         new.addresses["platform"] = address
-        done = run(*new.first_step(COURTS[0]))
+        done = run(*new.init_command(COURTS[0]))
         check(f"{address} is refused for the platform",
               done.returncode == 2 and "IP 地址" in done.stderr, done)
 
@@ -46,7 +46,7 @@ def check_push_gateway(new):
     port, folder = free_ports(1), new.folder / "nginx"
     new.addresses["push"] = f"https://push.example:{port}"
     new.addresses["calls"] = f"https://calls.example:{free_ports(1)}"
-    new.create()
+    new.create_keys_and_chain()
     new.join()
     folder.mkdir()
     for name, issuer in [("push.example", None), ("push-callers", None), ("stranger", None),
@@ -113,10 +113,10 @@ def check_removal(folder):
 
 def main():
     check_units()
-    with NewConsortium() as new:
+    with InstalledConsortium() as new:
         check_removal(new.folder)
         check_platform_address(new)
-    with NewConsortium() as new:
+    with InstalledConsortium() as new:
         check_push_gateway(new)
     check.finish()
 

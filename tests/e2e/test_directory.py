@@ -8,13 +8,13 @@ import socket
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from support.bank.case_commands import run_with_input
+from support.bank.case_commands import run_with_stdin
 from support.consortium import Checks, Consortium, free_ports, run
-from support.named import PASSWORD, Named, Person
+from support.named_accounts import PASSWORD, NamedAccounts, StaffSession
 from support.object_stores import set_rows
 from support.page_client import PageClient
 from support.services.ldap_directory import (
-    PEOPLE, SEARCH_PASSWORD, SEARCH_USER, Directory, make_certificate, password_of)
+    PEOPLE, SEARCH_PASSWORD, SEARCH_USER, LdapServer, make_self_signed_certificate, password_of)
 from support.waiting import is_listening, until
 
 PATTERN = {"ldap_bind_name": f"uid=%s,{PEOPLE}", "ldap_search_base": None,
@@ -52,10 +52,10 @@ class Bank:
                                           {"user": user, "password": given, **more})
 
     def attempt_as(self, person, password=None, **more):
-        return self.attempt(person.name, password, **{"code": person.code(), **more})
+        return self.attempt(person.name, password, **{"code": person.one_time_code(), **more})
 
     def account(self, verb, name, *more, password=""):
-        return run_with_input(password, "account", verb, "--config", self.config, "--name", name,
+        return run_with_stdin(password, "account", verb, "--config", self.config, "--name", name,
                               "--by", "test", *more)
 
     def add(self, name, role="officer", password=""):
@@ -64,7 +64,7 @@ class Bank:
         assert done.returncode == 0, done
 
     def command(self, user, password):
-        return run_with_input(password, "robot", "tasks", "--socket", self.chain.socket,
+        return run_with_stdin(password, "robot", "tasks", "--socket", self.chain.socket,
                               "--user", user)
 
     def findings(self, *options, **rows):
@@ -99,7 +99,7 @@ def check_switch(bank, directory):
     expect("the sign-in page is told", PageClient(bank.port).call("GET", "session"), 401,
            "uses_directory")
 
-    before = directory.binds()
+    before = directory.bound_user_names()
     expect("an empty password is refused", bank.attempt("yu", ""), 403, "密码不能为空")
     for name in "*", "yu)(uid=*", f"yu,{PEOPLE}", "yu@bank", "bank\\yu", "yu ", "":
         expect(f"so is the name {name!r}", bank.attempt(name, password_of("yu")), 403, "登录名只含")
@@ -109,7 +109,7 @@ def check_switch(bank, directory):
     bank.account("disable", "twin")
     expect("a disabled account stays out", bank.attempt("twin"), 403)
     bank.account("enable", "twin")
-    check("none of these reached the directory", before and directory.binds() == before)
+    check("none of these reached the directory", before and directory.bound_user_names() == before)
 
 
 def check_settings(bank, directory):
@@ -122,7 +122,7 @@ def check_settings(bank, directory):
     finds("ldap_url 第 1 项.*ldap_roots.*ldap_bind_name", "--offline",
           ldap_url="http://127.0.0.1", ldap_roots=None, ldap_bind_name="uid=yu")
     finds("二选一", ldap_search_base=PEOPLE)
-    finds("defects.*证书", ldap_roots=make_certificate(directory.folder, "stranger"))
+    finds("defects.*证书", ldap_roots=make_self_signed_certificate(directory.folder, "stranger"))
     finds("查询账号被拒绝", **SEARCH | {"ldap_search_user": f"uid=yu,{PEOPLE}"})
     finds("查询失败", **SEARCH | {"ldap_search_base": "ou=nobody,dc=bank"})
     bank.secret_file.chmod(0o644)
@@ -135,7 +135,7 @@ def check_settings(bank, directory):
             silent = {"ldap_url": f"{scheme}://127.0.0.1:{directory.referred_port}"}
             finds("unreachable.*未按时响应", ldap_timeout="200ms", **silent)
         check("--offline connects to nothing", not bank.findings("--offline", **silent))
-    misnamed = make_certificate(directory.folder, "misnamed", "DNS:other.example")
+    misnamed = make_self_signed_certificate(directory.folder, "misnamed", "DNS:other.example")
     directory.start(misnamed)
     finds("defects.*主机名", ldap_roots=misnamed)
     directory.start(directory.roots, "TLSCipherSuite NORMAL:-VERS-ALL:+VERS-TLS1.1")
@@ -169,16 +169,16 @@ def check_silence(bank, directory):
 
 
 def activate(house, name, role, unit="", invitation=None):
-    person = Person(house, name)
+    person = StaffSession(house, name)
     given = {"user": name, "invitation": invitation or house.invite(name, role, unit)}
     shown = person.call("POST", "invitation", given)[1]
     person.secret, person.password = shown["secret"], password_of(name)
     check(f"{name} is not asked for a new password", shown.get("uses_directory"), shown)
     for wrong in {"new_password": PASSWORD}, {"password": PASSWORD}:
         expect("activation needs the directory's password",
-               person.call("POST", "session", {**given, "code": person.code(), **wrong}), 403,
-               "统一身份密码")
-    person.start_session(**given, password=person.password, code=person.code())
+               person.call("POST", "session", {**given, "code": person.one_time_code(), **wrong}),
+               403, "统一身份密码")
+    person.start_session(**given, password=person.password, code=person.one_time_code())
     return person
 
 
@@ -192,17 +192,17 @@ def check_named(bank, directory, house):
           [row["acts"] for row in rows if "统一身份密码" in row["says"]] == [[]], rows)
     for _ in range(5):
         bank.attempt_as(li, "wrong")
-    before = directory.binds()
+    before = directory.bound_user_names()
     expect("five wrong passwords lock the account here", bank.attempt_as(li), 403)
-    check("and the directory is asked no more", directory.binds() == before)
-    house.sec.change("li", "reset")
-    return activate(house, "li", "officer", invitation=house.ops.allow("li"))
+    check("and the directory is asked no more", directory.bound_user_names() == before)
+    house.sec.change_account("li", "reset")
+    return activate(house, "li", "officer", invitation=house.ops.approve_account_change("li"))
 
 
 def check_new_administrator(bank, house):
     moved = activate(house, "feng", "reviewer", "青棠支行")
-    house.sec.change("feng", "move", role="security", unit="云汀分行")
-    house.ops.allow("feng")
+    house.sec.change_account("feng", "move", role="security", unit="云汀分行")
+    house.ops.approve_account_change("feng")
     check("a new administrator is listed", house.sec.accounts()["feng"]["state"] == "待设置密码")
     expect("and must choose a local password", bank.attempt_as(moved), 409, "本系统的密码")
     moved.sign_in(new_password=NEW_PASSWORD).password = NEW_PASSWORD
@@ -211,14 +211,14 @@ def check_new_administrator(bank, house):
 
 
 def rescue(house, name, *two):
-    lines = [line for one in two for line in (one.name, one.password, one.code())]
-    return run_with_input("\n".join(lines), *house.command, "rescue", name)
+    lines = [line for one in two for line in (one.name, one.password, one.one_time_code())]
+    return run_with_stdin("\n".join(lines), *house.command, "rescue", name)
 
 
 def check_outages(bank, directory, house, li):
     moved, chief = check_new_administrator(bank, house), activate(house, "he", "chief")
     check("a chief helps in a rescue", rescue(house, "aud", house.sec, chief).returncode == 0)
-    failures, binds = bank.failures(), directory.binds()
+    failures, binds = bank.failures(), directory.bound_user_names()
     for what, cause in (
             ("a wrong certificate", lambda: directory.start(directory.folder / "stranger.pem")),
             ("a server without TLS", lambda: directory.start(None)),
@@ -227,11 +227,11 @@ def check_outages(bank, directory, house, li):
         for _ in range(2):
             expect(f"{what} is refused", bank.attempt_as(li), 503, AWAY)
     expect("also without a second factor", bank.attempt("yu"), 503, AWAY)
-    done = run_with_input(f"{li.password}\n{li.code()}", "sign-in", "--socket", bank.chain.socket,
-                          "--user", "li")
+    done = run_with_stdin(f"{li.password}\n{li.one_time_code()}", "sign-in", "--socket",
+                          bank.chain.socket, "--user", "li")
     check("and in a command", AWAY in done.stderr, done)
     check("no password was sent or counted",
-          (bank.failures(), directory.binds()) == (failures, binds))
+          (bank.failures(), directory.bound_user_names()) == (failures, binds))
     check("an alarm is raised", bank.chain.has_alarm("directory_away"))
     expect("open sessions go on", li.call("GET", "me"), 200)
     for person in house.ops, moved:
@@ -253,20 +253,21 @@ def check_switch_back(bank, house, li):
     expect("the mark is no password", bank.attempt("yu", "$directory"), 403)
     expect("one who never used the directory signs in", bank.attempt("idle", PASSWORD), 200)
     check("the others are listed", house.sec.accounts()["li"]["state"] == "待重置")
-    house.sec.confirmed("POST", "accounts", {"act": "reset", "seen": 2**62})
-    said = house.ops.confirmed("POST", "accounts", {"act": "allow", "seen": 2**62})[1]
+    house.sec.call_with_one_time_code("POST", "accounts", {"act": "reset", "seen": 2**62})
+    said = house.ops.call_with_one_time_code("POST", "accounts", {"act": "allow", "seen": 2**62})[1]
     check("and are reset together", len(said["invitations"]) == 2, said)
     code = next(one["code"] for one in said["invitations"] if one["person"] == "li")
-    expect("with a local password", li.activate(code).sign_in().call("GET", "me"), 200, "修改密码")
+    expect("with a local password", li.activate_account(code).sign_in().call("GET", "me"), 200,
+           "修改密码")
 
 
 def check_platform(chain, directory):
     config, port = chain.chain / "court-high/platform.yaml", free_ports(1)
     set_rows(config, pages_port=port, staff_passwords="directory", ldap_url=directory.tls_url,
              ldap_roots=directory.roots, **PATTERN)
-    house = Named(config, court=True, database=chain.databases["court"])
+    house = NamedAccounts(config, court=True, database=chain.databases["court"])
     chain.start_program("court", "court", config)
-    house.open(port)
+    house.sign_in_administrators(port)
     clerk = activate(house, "li", "clerk", "鲁9922").sign_in()
     expect("a clerk signs in at the platform", clerk.call("GET", "counts"), 200)
     check("which stops when asked", chain.stop("court") == 0)
@@ -274,15 +275,15 @@ def check_platform(chain, directory):
 
 def main():
     names = "yu", "ren", "li", "feng", "he", "twin"
-    with Consortium() as chain, Directory(chain.folder / "ldap", names) as directory:
+    with Consortium() as chain, LdapServer(chain.folder / "ldap", names) as directory:
         bank = Bank(chain)
         bank.restart()
         chain.start_all()
         check_switch(bank, directory)
         check_settings(bank, directory)
         check_silence(bank, directory)
-        house = Named(bank.config, database=chain.databases["bank"])
-        house.open(bank.port)
+        house = NamedAccounts(bank.config, database=chain.databases["bank"])
+        house.sign_in_administrators(bank.port)
         li = check_named(bank, directory, house)
         check_outages(bank, directory, house, li)
         check_switch_back(bank, house, li)

@@ -15,9 +15,9 @@ import sys
 
 from support import schemas
 from support.consortium import Consortium
-from support.party import PartyPage
+from support.defendant_portal import DefendantPortal
 from support.year.borrower import days
-from support.year.simulation import set_clock
+from support.year.simulation import set_simulated_date
 
 from disorder_lives import COVERING, DAYS, START, make_lives, with_twins
 from disorder_play import Play
@@ -40,11 +40,11 @@ def main():
     # The validator would take most of a long run's time, and the short run has the same routes.
     schemas.Api.is_checking = len(lives) <= len(COVERING)
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
-    set_clock(START - days(1))
+    set_simulated_date(START - days(1))
     with Consortium() as chain:
         world = SuitYearSimulation(chain, with_twins(lives), 1 + options.seed % 2)
-        party_page = PartyPage(chain)
-        world.begin_day(START - days(1))
+        party_page = DefendantPortal(chain)
+        world.restart_on_day(START - days(1))
         play = Play(world, party_page, lives, options.patience)
         for today in DAYS:
             play.play(today)

@@ -4,16 +4,17 @@ days, although the clerk enters the domicile late and corrects it. All people ar
 import json
 from datetime import date, timedelta
 
-from support.bank.case_commands import Desk, run_with_input
+from support.bank.case_commands import CaseCommands, run_with_stdin
 from support.consortium import Checks, Consortium, free_ports
 from support.court.court_client import PDF
-from support.court.court_commands import Desk as CourtDesk
-from support.court.court_restore import Pages
-from support.court.courts import Courts, approved, file_all
-from support.party import PartyPage, Visitor
-from support.suits.defendant_phones import Phone, staff_pages, suit_with_guarantor
+from support.court.court_commands import CourtCommands
+from support.court.court_restore import CourtPageClient
+from support.court.court_services import CourtServices, draft_and_approve_all, file_and_accept_suits
+from support.defendant_portal import DefendantClient, DefendantPortal
+from support.suits.defendant_phone_checks import (
+    DefendantPhone, find_suit_with_guarantor, sign_in_officer)
 from support.waiting import is_listening, until
-from support.year.simulation import set_clock
+from support.year.simulation import set_simulated_date
 
 check = Checks()
 
@@ -22,7 +23,7 @@ def calculate(day, *events):
     """The rows of `calc deadlines`, as {(code, party): last}."""
     line = {"day": day, "events": [{"event": kind, "on": on, "suit": "S", **more}
                                    for kind, on, more in events]}
-    answer = json.loads(run_with_input(json.dumps(line), "calc", "deadlines", "--json").stdout)
+    answer = json.loads(run_with_stdin(json.dumps(line), "calc", "deadlines", "--json").stdout)
     return {(row["code"], row["party"]): row["last"] for row in answer.get("rows", [])}
 
 
@@ -53,7 +54,7 @@ def last_day(served, days):
     """So many days later, moved past rest days as the court's own period for a fee would be."""
     due = str(served + timedelta(days))
     line = {"day": due, "events": [{"event": "fee_due", "on": due, "until": due, "suit": "S"}]}
-    answer = run_with_input(json.dumps(line), "calc", "deadlines", "--json").stdout
+    answer = run_with_stdin(json.dumps(line), "calc", "deadlines", "--json").stdout
     return json.loads(answer)["rows"][0]["latest"]
 
 
@@ -61,20 +62,20 @@ class Suit:
     """A suit against a borrower and a guarantor, which the court has registered."""
 
     def __init__(self, chain):
-        self.chain, self.courts, self.desk = chain, Courts(chain), Desk(chain)
-        self.page, self.port = PartyPage(chain), free_ports(1)
+        self.chain, self.courts, self.desk = chain, CourtServices(chain), CaseCommands(chain)
+        self.page, self.port = DefendantPortal(chain), free_ports(1)
         with open(self.courts.place / "platform.yaml", "a", encoding="utf-8") as config:
             config.write(f"pages_port: {self.port}\n")
         self.courts.start("cases")
         self.courts.start("court")
         self.desk.set_up()
-        approved(self.desk)
-        self.reference, numbers = suit_with_guarantor(self.desk)
-        status = file_all(self.desk, self.courts, [self.reference])[self.reference]
+        draft_and_approve_all(self.desk)
+        self.reference, numbers = find_suit_with_guarantor(self.desk)
+        status = file_and_accept_suits(self.desk, self.courts, [self.reference])[self.reference]
         chain.place = self.courts.place
-        CourtDesk(chain, status["court"])
+        CourtCommands(chain, status["court"])
         self.number = status["case_number"]
-        self.phone = Phone(self.desk, self.courts.pages_port, numbers[1])
+        self.phone = DefendantPhone(self.desk, self.courts.pages_port, numbers[1])
         self.sign_in()
         self.today = date.fromisoformat(self.officer.ask("session")["today"])
         [him] = [p for p in self.at_court("/defendants")["parties"] if p["number"] == numbers[1]]
@@ -82,14 +83,15 @@ class Suit:
 
     def sign_in(self):
         assert until(lambda: is_listening(self.port))
-        self.clerk, self.judge = Pages(self.port, "clerk"), Pages(self.port, "judge")
-        self.officer = staff_pages(self.desk, self.courts)
+        self.clerk, self.judge = CourtPageClient(self.port,
+                                                 "clerk"), CourtPageClient(self.port, "judge")
+        self.officer = sign_in_officer(self.desk, self.courts)
         self.phone.sign_in()
 
     def wait(self, days):
         self.today += timedelta(days)
         self.chain.stop_all()
-        set_clock(self.today)
+        set_simulated_date(self.today)
         self.chain.start_all()
         self.courts.start("court")
         self.sign_in()
@@ -114,7 +116,7 @@ class Suit:
 
     def at_party_page(self):
         code = self.post(self.clerk, f"defendants/{self.place}", {"act": "hand_out"})["code"]
-        visitor = Visitor(self.page.port)
+        visitor = DefendantClient(self.page.port)
         visitor.start_session(case_number=self.number, number=self.phone.number, code=code)
         return visitor.get("suit")[1]["served"]
 
@@ -125,7 +127,7 @@ class Suit:
         return sorted(row["last"] for row in self.days()["rows"] if row["code"] == code)
 
     def on_phone(self, code):
-        return [day["last"] for day in (self.phone.standing() or {}).get("last_days", [])
+        return [day["last"] for day in (self.phone.suit_status() or {}).get("last_days", [])
                 if day["code"] == code]
 
 
@@ -151,7 +153,7 @@ def check_answer_days(suit):
           longer == suit.defendant()["answer_by"] == suit.at_party_page()["answer_by"])
     check("so has the bank, for him alone", until(lambda: suit.at_bank("answer") == [usual, longer])
           and suit.at_bank("jurisdiction") == [usual, longer], suit.days())
-    standing = suit.phone.standing()
+    standing = suit.phone.suit_status()
     check("and his phone", suit.on_phone("answer") == [longer]
           and (standing["answer_days"], standing["appeal_days"]) == (30, 30), standing)
 
@@ -183,7 +185,7 @@ def check_appeal_days(suit):
           and case["decision"]["force_on"] == str(in_force), case)
     check("/party has his day", suit.at_party_page()["judgment"]["appeal_by"] == longer)
     check("so have bank and phone", until(lambda: suit.at_bank("appeal") == [usual, usual, longer])
-          and suit.phone.standing()["appeal_by"] == longer, suit.days())
+          and suit.phone.suit_status()["appeal_by"] == longer, suit.days())
     suit.wait((date.fromisoformat(longer) - suit.today).days)
     check("on his last day the bank counts no time for paying or enforcing",
           not suit.at_bank("perform") and not suit.at_bank("enforce")

@@ -5,7 +5,8 @@ import json
 import signal
 
 from support.consortium import Checks, Consortium, run
-from support.recovery.drills import finish_drill, pdf_text, processes_in, start_drill
+from support.recovery.drills import (
+    drill_process_ids, report_pdf_text, start_drill, wait_for_drill_report)
 from support.waiting import until
 
 SHORT = """
@@ -53,16 +54,16 @@ def missed_and_recorded(check, chain):
     folder = chain.folder / "short"
     drill = start_drill(write_scenario(chain.folder, SHORT), folder, "--by", "周宁、王敏",
                         "--socket", chain.socket)
-    said, report = finish_drill(drill, folder)
+    said, report = wait_for_drill_report(drill, folder)
     check("a missed target fails the drill", drill.returncode == 1 and not report["passed"]
           and [row["is_met"] for row in report["expectations"]] == [False, True]
           and "! 未达到  立即受理" in said, said)
     check("every receipt is kept and checked", report["records"]["lost"] == 0
           and report["records"]["acknowledged"] == len(list(folder.glob("receipts/*"))) > 1
           and [row["is_met"] for row in report["checks"]] == [True] * 3, report)
-    text = pdf_text(folder)
+    text = report_pdf_text(folder)
     check("the PDF says so", all(w in text for w in ("重启<银行>", "未通过", "周宁、王敏")), text)
-    check("no process stays", not processes_in(folder))
+    check("no process stays", not drill_process_ids(folder))
     found = run("find", "--socket", chain.socket, "--file", folder / "report.json")
     check("the bank has that file, and nothing else", "报告已登记" in said
           and found.returncode == 0 and chain.status()["records"]["total"] == 1, (said, found))
@@ -82,11 +83,11 @@ def missed_and_recorded(check, chain):
 def interrupted(check, folder):
     drill = start_drill("court-away", folder)
     drill.stderr.readline()
-    running = processes_in(folder)
+    running = drill_process_ids(folder)
     drill.send_signal(signal.SIGINT)
-    said, report = finish_drill(drill, folder)
+    said, report = wait_for_drill_report(drill, folder)
     check("Ctrl-C ends all of it", len(running) >= 5 and drill.returncode == 130 and report is None
-          and not processes_in(folder), (running, said))
+          and not drill_process_ids(folder), (running, said))
 
 
 def main():

@@ -15,10 +15,10 @@ from pathlib import Path
 import yaml
 
 from support.consortium import PROGRAM, ROOT, Checks, run
-from support.documents.self_checking import alter_originals, embedded_text
-from support.named import Named
+from support.documents.self_checking_html import alter_originals, embedded_archive_base64
+from support.named_accounts import NamedAccounts
 from support.page_client import PageClient
-from support.recovery.drills import DRILL_S, pdf_text, processes_in
+from support.recovery.drills import DRILL_S, drill_process_ids, report_pdf_text
 from support.waiting import until
 
 sys.path.append(str(ROOT / "tools/drill"))
@@ -29,7 +29,7 @@ def check_offline(check, stage, pages):
     altered, cut = Path("altered.html"), Path("cut.html")
     page = pages[0].read_bytes()
     altered.write_bytes(alter_originals(page, "借款合同/"))
-    cut.write_bytes(page.replace(embedded_text(page)[-400:], b""))
+    cut.write_bytes(page.replace(embedded_archive_base64(page)[-400:], b""))
     check("the rehearsal's stranger refuses an altered and a damaged package",
           [rehearsal.verify_package(stage, page) for page in (altered, cut)] == [None, None])
     verdicts = {str(altered): "^无效", str(cut): "已损坏"} | {str(page): "^有效" for page in pages}
@@ -63,10 +63,11 @@ def check_sealed(check, stage):
 def check_named_export(check, stage, house):
     """Returns a function that exports as the operator."""
     def export():
-        return stage.ask("exit", "export", "--folder", "again", typed=house.ops.code())
+        return stage.ask("exit", "export", "--folder", "again", typed=house.ops.one_time_code())
     os.environ["GUZHENG_SESSION"] = os.path.abspath("session")
     check("nobody exports without signing in", "sign-in" in export().stderr)
-    stage.must("sign-in", "--user", "ops", typed=f"{house.ops.password}\n{house.ops.code()}")
+    stage.must("sign-in", "--user", "ops",
+               typed=f"{house.ops.password}\n{house.ops.one_time_code()}")
     done = until(export, lambda done: "problems.txt" not in done.stderr)
     check("a named operator exports everything with one code",
           done.returncode == 0 and any(Path("again").glob("*.gzbackup")), done)
@@ -84,11 +85,11 @@ def check_running_again(check, stage, pages):
     check("a customer downloads his own package on the phone",
           phone.call("GET", "exit/package") == (200, pages[0].read_bytes()))
     stage.stop_all()
-    house = Named(stage.config("bank"))
+    house = NamedAccounts(stage.config("bank"))
     house.ahead_s = rehearsal.LAST_DAY * 86400
     stage.wait_answering = lambda _: None  # It lists alarms, which now needs a session.
     stage.restart_later(rehearsal.LAST_DAY)
-    house.open(phone.port)
+    house.sign_in_administrators(phone.port)
     export = check_named_export(check, stage, house)
     original = max(stage.folders["bank"].glob("identity/??/*"), key=lambda p: p.stat().st_size)
     content = original.read_bytes()
@@ -107,8 +108,8 @@ def main():
         done = run("exit", "--rehearse", "--folder", folder, "--loans", 1, timeout=DRILL_S)
         assert done.returncode == 0, done.stdout + done.stderr
         check("the report counts borrower and guarantor",
-              "客户2人，证据包2份，有效2份" in pdf_text(folder), done.stdout)
-        check("all servers are off", not processes_in(folder))
+              "客户2人，证据包2份，有效2份" in report_pdf_text(folder), done.stdout)
+        check("all servers are off", not drill_process_ids(folder))
         stage = rehearsal.DemoStage(os.path.abspath(PROGRAM), is_chain=False)
         with chdir(folder):
             pages = sorted(Path("opened/customers").iterdir())

@@ -7,7 +7,8 @@ from contextlib import closing
 from pathlib import Path
 
 from support.consortium import Checks, run
-from support.recovery.drills import finish_drill, pdf_text, processes_in, start_drill
+from support.recovery.drills import (
+    drill_process_ids, report_pdf_text, start_drill, wait_for_drill_report)
 
 check = Checks()
 with tempfile.TemporaryDirectory() as place:
@@ -17,7 +18,7 @@ with tempfile.TemporaryDirectory() as place:
         check(f"{name} refuses --rate {rate} before it creates anything",
               done.returncode == 2 and sentence in done.stderr and not folder.exists(), done)
     drill = start_drill("load", folder, "--rate=10", "--seconds=3", "--users=5", "--loans=1")
-    said, report = finish_drill(drill, folder)
+    said, report = wait_for_drill_report(drill, folder)
     assert report and report["broken"] is None, said
     check("every kind of operation was timed as often as asked",
           [row["count"] for row in report["expectations"]] == [30, 3, 5, 1, 1], said)
@@ -28,6 +29,6 @@ with tempfile.TemporaryDirectory() as place:
     check("the court has recorded its receipt", ("court.receipt",) in kinds, kinds)
     in_time = all(row["took_s"] <= row["target_s"] for row in report["expectations"])
     check("the exit status follows from the times", drill.returncode == (not in_time), said)
-    check("the report names the size", "压力测试报告：每秒10条记录" in pdf_text(folder))
-    check("no process stays", not processes_in(folder))
+    check("the report names the size", "压力测试报告：每秒10条记录" in report_pdf_text(folder))
+    check("no process stays", not drill_process_ids(folder))
 check.finish()

@@ -11,7 +11,8 @@ import yaml
 
 from support.cluster import need_engine
 from support.consortium import ROOT, Checks, remove
-from support.recovery.drills import finish_drill, pdf_text, processes_in, start_drill
+from support.recovery.drills import (
+    drill_process_ids, report_pdf_text, start_drill, wait_for_drill_report)
 from support.waiting import until
 
 SHIPPED = ROOT / "data/operation/drills"
@@ -19,7 +20,7 @@ SHIPPED = ROOT / "data/operation/drills"
 
 def play_shipped(check, name, folder, ledger):
     drill = start_drill(name, folder, "--ledger", ledger)
-    said, report = finish_drill(drill, folder)
+    said, report = wait_for_drill_report(drill, folder)
     if drill.returncode == 2 and "不允许挂载" in said:
         print(f"skipped {name}: {said}")
         return
@@ -32,14 +33,14 @@ def play_shipped(check, name, folder, ledger):
     in_time = all(row["is_met"] for row in report["expectations"])
     check("its status is its verdict", drill.returncode == (not in_time)
           and report["passed"] == in_time, drill.returncode)
-    check("no process stays", not processes_in(folder))
+    check("no process stays", not drill_process_ids(folder))
 
 
 def play_changed(folder, scenario):
     path = folder.with_suffix(".yaml")
     path.write_text(yaml.safe_dump(scenario | {"name": folder.name}), encoding="utf-8")
     drill = start_drill(path, folder)
-    return drill, *finish_drill(drill, folder)
+    return drill, *wait_for_drill_report(drill, folder)
 
 
 def without_journal(check, folder):
@@ -53,7 +54,7 @@ def without_journal(check, folder):
     lost = report["records"]["lost"]
     check("without a journal records are lost, and the drill says so", drill.returncode == 1
           and report["broken"] is None and 0 < lost < report["records"]["acknowledged"]
-          and f"丢失 {lost} 条" in said and f"丢失{lost}条" in pdf_text(folder)
+          and f"丢失 {lost} 条" in said and f"丢失{lost}条" in report_pdf_text(folder)
           and len((folder / "lost.txt").read_text().split()) == lost
           and not any(row["is_met"] for row in report["checks"][:3]), said)
 
@@ -63,7 +64,7 @@ def broken_off(check, folder):
         {"load": {"records_per_second": 1}}, {"restore": "bank"}, {"check": ["no_record_lost"]}]})
     check("a step that cannot be done fails the drill, which vouches for no record",
           drill.returncode == 1 and report["records"]["lost"] is None and "演练中断" in said
-          and not processes_in(folder), said)
+          and not drill_process_ids(folder), said)
 
 
 def player_killed(check, folder):
@@ -71,9 +72,9 @@ def player_killed(check, folder):
     drill.stderr.readline()
     player = Path(f"/proc/{drill.pid}/task/{drill.pid}/children").read_text()
     os.kill(int(player), signal.SIGKILL)
-    finish_drill(drill, folder)
+    wait_for_drill_report(drill, folder)
     check("a player that is killed takes its processes along",
-          until(lambda: not processes_in(folder)), processes_in(folder))
+          until(lambda: not drill_process_ids(folder)), drill_process_ids(folder))
 
 
 def main():

@@ -7,9 +7,9 @@ import threading
 import time
 from collections import Counter
 
-from support.bank.filing_bank import Filer, tasks
+from support.bank.filing_bank import FilingBank, open_task_names
 from support.consortium import PROGRAM, Checks, Consortium, run
-from support.court.mock_court import Key, sm3
+from support.court.mock_court import CourtSigningKey, sm3
 from support.waiting import PATIENCE_S, until
 
 
@@ -41,9 +41,9 @@ def check_gateway(desk, check, contract):
     status, said = desk.ask("yu", "check", reference)
     check("a dry run names the gateway", status != 0 and "413" in said, said)
     desk.ask("yu", "file", reference)
-    filing = desk.wait(reference, tasks)
+    filing = desk.wait_for_filing(reference, open_task_names)
     check("so does a filing, which is not held",
-          (filing["state"], tasks(filing)) == ("ready", {"gateway"}), filing)
+          (filing["state"], open_task_names(filing)) == ("ready", {"gateway"}), filing)
     check("and the log", "status=413" in desk.chain.log("bank"))
     desk.ask("feng", "drop", reference, "--reason", "改日再交")
     desk.court.gateway_refuses = ""
@@ -75,7 +75,7 @@ def check_uploads(desk, check, reference):
     uploads = Uploads()
     desk.court.before_upload = uploads.admit
     desk.ask("yu", "file", reference)
-    desk.wait_state(reference, "filed")
+    desk.wait_for_filing_state(reference, "filed")
     desk.court.before_upload = lambda digest: True
     check("files go up together, in half of the requests that the court allows",
           uploads.most == 3, uploads.most)
@@ -96,7 +96,7 @@ def check_expired_key(desk, check, reference):
 
 
 def check_dry_run(desk, check, reference):
-    desk.court.manners = []
+    desk.court.faults = []
     status, result = desk.ask("yu", "check", reference)
     check("a dry run uploads the files and finds nothing", status == 0
           and result["result"] == "ready", result)
@@ -106,7 +106,7 @@ def check_dry_run(desk, check, reference):
 def check_bad_manners(desk, check, references):
     """All are handed in while the bank is killed again and again."""
     rng = random.Random(20261221)
-    desk.court.manners = ["drop_request", "busy", "drop_answer", "unavailable", "drop_answer"]
+    desk.court.faults = ["drop_request", "busy", "drop_answer", "unavailable", "drop_answer"]
     over = threading.Event()
 
     def kill_now_and_then():
@@ -125,7 +125,7 @@ def check_bad_manners(desk, check, references):
         while desk.ask("yu", "file", reference, *way)[0] != 0:  # who got no answer asks again
             time.sleep(0.1)
     killer.join()
-    filed = [desk.wait_state(r, "filed") for r in references]
+    filed = [desk.wait_for_filing_state(r, "filed") for r in references]
     check("all are filed in the end", all(f and f["state"] == "filed" for f in filed),
           (filed, desk.court.requests))
     check("each once", all(len(desk.court.lines[r]) == 1 for r in references)
@@ -147,24 +147,24 @@ def check_call_backs(desk, check, reference):
     until(lambda: desk.court.read >= len(desk.court.changed))
     desk.court.statuses[reference]["version"] += 10
     desk.court.statuses[reference]["state"] = "refused"  # told by call alone: the list is silent
-    stranger = Key(PROGRAM, desk.chain.folder / "overdue", "http")
+    stranger = CourtSigningKey(PROGRAM, desk.chain.folder / "overdue", "http")
     url = desk.calls + "/court-calls"
-    check("a stranger's call is refused", desk.court.call(url, reference, stranger) == 401
+    check("a stranger's call is refused", desk.court.send_callback(url, reference, stranger) == 401
           and desk.filings()[reference]["status"]["state"] == "received")
-    check("the court's is taken", desk.court.call(url, reference) == 200)
+    check("the court's is taken", desk.court.send_callback(url, reference) == 200)
     filing = desk.filings()[reference]
     check("and a person is told", filing["status"]["state"] == "refused"
-          and tasks(filing) == {"refused"}, filing)
-    check("twice is once", desk.court.call(url, reference) == 200
+          and open_task_names(filing) == {"refused"}, filing)
+    check("twice is once", desk.court.send_callback(url, reference) == 200
           and len(desk.filings()[reference]["tasks"]) == 1)
     status, _ = desk.ask("yu", "done", reference, "--task", "refused")
-    check("until it is done", status == 0 and not tasks(desk.filings()[reference]))
+    check("until it is done", status == 0 and not open_task_names(desk.filings()[reference]))
 
 
 def check_papers(desk, check, reference):
     """What the court issues is kept at the bank."""
     notice = b"%PDF-1.4\n% accepted\n"
-    desk.court.issue(reference, "受理案件通知书.pdf", notice)
+    desk.court.accept_with_document(reference, "受理案件通知书.pdf", notice)
     folder = desk.chain.folder / "issued"
     path = folder / f"{reference}_受理案件通知书.pdf"
     until(lambda: desk.ask("yu", "status", reference, "--files", folder), lambda _: path.exists())
@@ -177,11 +177,12 @@ def check_papers(desk, check, reference):
 def check_supplement(desk, check, reference):
     status, said = desk.ask("yu", "file", reference)
     check("what a court has is not filed again", status == 1 and "补正" in said, said)
-    desk.court.move(reference, "supplement_due", supplement={"due_by": "2027-01-04", "reasons": [
-        {"pointer": "/participants", "code": "unclear_address", "detail": "住所不明",
-         "hinders": "acceptance"}]})
-    filing = desk.wait(reference, lambda f: "supplement_due" in tasks(f))
-    check("the court's wish is a task", "supplement_due" in tasks(filing), filing)
+    desk.court.set_filing_state(
+        reference, "supplement_due", supplement={"due_by": "2027-01-04", "reasons": [
+            {"pointer": "/participants", "code": "unclear_address", "detail": "住所不明",
+             "hinders": "acceptance"}]})
+    filing = desk.wait_for_filing(reference, lambda f: "supplement_due" in open_task_names(f))
+    check("the court's wish is a task", "supplement_due" in open_task_names(filing), filing)
     _, suit = desk.ask("yu", "show", reference)
     answers = desk.chain.folder / "answers.json"
     answers.write_text(json.dumps({"mediation": "是"}), encoding="utf-8")
@@ -191,13 +192,13 @@ def check_supplement(desk, check, reference):
     check("and does not go out unseen", status == 1 and "复核" in said, said)
     desk.ask("feng", "approve", reference, "--confirm")
     status, answer = desk.ask("yu", "file", reference)
-    filed = desk.wait_state(f"{reference}-B1", "filed")
+    filed = desk.wait_for_filing_state(f"{reference}-B1", "filed")
     check("the supplement is filed", status == 0 and filed["state"] == "filed", (answer, filed))
     line = json.loads(desk.court.lines[f"{reference}-B1"][0])
     check("with what is new alone", line["about"] == reference and "cause" not in line
           and line["elements"]["mediation_wanted"] == "是", line)
-    filing = desk.wait(reference, lambda f: not tasks(f))
-    check("which settles the task", not tasks(filing), filing)
+    filing = desk.wait_for_filing(reference, lambda f: not open_task_names(f))
+    check("which settles the task", not open_task_names(filing), filing)
 
 
 def check_withdrawal(desk, check, reference):
@@ -211,9 +212,9 @@ def check_withdrawal(desk, check, reference):
     status, said = desk.ask("feng", "drop", reference, "--reason", "x")
     check("what a court has is not dropped", status == 1 and "撤诉" in said, said)
     status, _ = desk.ask("feng", "withdraw", reference, "--request", request)
-    filing = desk.wait(reference, lambda f: "withdrawn" in tasks(f))
+    filing = desk.wait_for_filing(reference, lambda f: "withdrawn" in open_task_names(f))
     check("a withdrawal reaches the court, and both clocks a person", status == 0
-          and "withdrawn" in tasks(filing), filing)
+          and "withdrawn" in open_task_names(filing), filing)
     status, said = desk.ask("feng", "drop", reference, "--reason", "\u3000")
     check("a full-width space is no reason", status != 0 and "请说明理由" in said, said)
     status, _ = desk.ask("feng", "drop", reference, "--reason", "已撤诉")
@@ -225,23 +226,23 @@ def check_ruling(desk, check, reference):
     request = desk.chain.folder / "request.pdf"
     request.write_bytes(b"%PDF-1.4\n% signed\n")
     desk.ask("feng", "withdraw", reference, "--request", request)
-    asked = desk.wait_state(f"{reference}-C1", "filed")
+    asked = desk.wait_for_filing_state(f"{reference}-C1", "filed")
     check("a withdrawal waits for the judge, and nobody is told of an end",
-          (asked["status"]["state"], tasks(asked), tasks(desk.filings()[reference]))
-          == ("received", set(), set()), asked)
+          (asked["status"]["state"], open_task_names(asked),
+           open_task_names(desk.filings()[reference])) == ("received", set(), set()), asked)
     check("it is asked once", desk.ask("feng", "withdraw", reference, "--request", request)[0] == 1)
-    desk.court.move(f"{reference}-C1", "refused")
-    asked = desk.wait(f"{reference}-C1", tasks)
-    check("a refused one is told as that, not as a refused suit", tasks(asked)
-          == {"request_refused"} and not tasks(desk.filings()[reference]), asked)
+    desk.court.set_filing_state(f"{reference}-C1", "refused")
+    asked = desk.wait_for_filing(f"{reference}-C1", open_task_names)
+    check("a refused one is told as that, not as a refused suit", open_task_names(asked)
+          == {"request_refused"} and not open_task_names(desk.filings()[reference]), asked)
     status, said = desk.ask("feng", "withdraw", reference, "--request", request)
-    again = desk.wait_state(f"{reference}-C2", "filed")
+    again = desk.wait_for_filing_state(f"{reference}-C2", "filed")
     check("then it can be asked again", status == 0 and again is not None, said)
-    desk.court.move(f"{reference}-C2", "accepted")
-    desk.court.move(reference, "withdrawn")
-    ended = desk.wait(reference, tasks)
-    check("the ruling ends the suit", tasks(ended) == {"withdrawn"}
-          and not tasks(desk.filings()[f"{reference}-C2"]), ended)
+    desk.court.set_filing_state(f"{reference}-C2", "accepted")
+    desk.court.set_filing_state(reference, "withdrawn")
+    ended = desk.wait_for_filing(reference, open_task_names)
+    check("the ruling ends the suit", open_task_names(ended) == {"withdrawn"}
+          and not open_task_names(desk.filings()[f"{reference}-C2"]), ended)
 
 
 def check_defects(desk, check, contract):
@@ -249,24 +250,24 @@ def check_defects(desk, check, contract):
     _, answer = desk.ask("yu", "draft", contract)
     reference = answer["drafts"][0]["reference"]
     desk.ask("feng", "approve", reference, "--confirm")
-    desk.court.manners = ["defects"]
+    desk.court.faults = ["defects"]
     desk.ask("yu", "file", reference)
-    filing = desk.wait_state(reference, "held")
-    check("all defects come as one task", tasks(filing) == {"defects"}
+    filing = desk.wait_for_filing_state(reference, "held")
+    check("all defects come as one task", open_task_names(filing) == {"defects"}
           and len(filing["tasks"][0]["detail"]) == 2, filing)
-    desk.court.manners = ["wrong_receipt"]
+    desk.court.faults = ["wrong_receipt"]
     desk.ask("yu", "file", reference)
-    filing = desk.wait(reference, lambda f: "receipt" in tasks(f))
+    filing = desk.wait_for_filing(reference, lambda f: "receipt" in open_task_names(f))
     check("a wrong receipt files nothing", filing["state"] == "unknown"
-          and "receipt" in tasks(filing), filing)
+          and "receipt" in open_task_names(filing), filing)
 
 
 def main():
     check = Checks()
     with Consortium() as chain:
-        desk = Filer(chain)
+        desk = FilingBank(chain)
         desk.set_up()
-        references = desk.approved()
+        references = desk.draft_and_approve_all()
         _, suit = desk.ask("yu", "show", references[2])
         check_expired_key(desk, check, references[0])
         check_dry_run(desk, check, references[0])

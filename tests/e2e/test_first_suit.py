@@ -11,10 +11,10 @@ import ssl
 import subprocess
 import sys
 
-from support.bank.case_commands import PASSWORDS, run_with_input
+from support.bank.case_commands import PASSWORDS, run_with_stdin
 from support.consortium import (COURTS, ROOT, SKIPPED, Checks, count, free_ports, run)
-from support.install.new_consortium import BANK, NewConsortium, fill_in
-from support.loans.fixtures import write_overdue
+from support.install.new_consortium import BANK, InstalledConsortium, fill_json_template
+from support.loans.generated_loans import write_overdue_loans
 from support.waiting import until
 
 NGINX = shutil.which("nginx", path="/usr/sbin:/usr/bin")
@@ -83,18 +83,18 @@ def is_open(host, port):
 
 
 def case(new, user, *arguments):
-    done = run_with_input(PASSWORDS[user], "case", *arguments, "--user", user,
+    done = run_with_stdin(PASSWORDS[user], "case", *arguments, "--user", user,
                           "--socket", new.socket, "--json", "--current-captions")
     return json.loads(done.stdout or "null") or done.stderr
 
 
 def prepare_loans(new):
     """suits.json is filled in as staff would."""
-    write_overdue(new.folder / "overdue")
+    write_overdue_loans(new.folder / "overdue")
     facts = json.loads((new.folder / "overdue/suit-facts.json").read_text(encoding="utf-8"))
     form = json.loads((new.bank / "suits.json").read_text(encoding="utf-8"))
     form["branches"][0]["sub_branch"] = ""
-    settings = {name: fill_in(form[name], facts[name]) for name in ("branches", "texts")}
+    settings = {name: fill_json_template(form[name], facts[name]) for name in ("branches", "texts")}
     (new.bank / "suits.json").write_text(json.dumps({**settings, "matters": facts["matters"]}),
                                          encoding="utf-8")
     return facts["matters"][0]["contract_no"]
@@ -110,7 +110,7 @@ def start_everything(new, gateways):
              "--data", new.batch(loans=1)[0]], stdout=log, stderr=log)
     new.start_all()
     for name, role in ("yu", "officer"), ("feng", "reviewer"):
-        run_with_input(PASSWORDS[name], "account", "add", "--config", new.bank / "config.yaml",
+        run_with_stdin(PASSWORDS[name], "account", "add", "--config", new.bank / "config.yaml",
                        "--name", name, "--person", name, "--branch", "云汀分行", "--role", role,
                        "--by", "test")
 
@@ -166,11 +166,11 @@ def check_suit(new, gateways, check, contract):
     if not check("the suit is received", until(told, seconds=SETTLED_S), case(new, "yu", "status")):
         return
     clerk = PASSWORDS["xue"]
-    run_with_input(clerk, "court", "account", "add", "--config", new.platform / "config.yaml",
+    run_with_stdin(clerk, "court", "account", "add", "--config", new.platform / "config.yaml",
                    "--name",
                    "zhong", "--person", "钟衡", "--branch", told()["court"], "--role", "clerk",
                    "--by", "test")
-    done = run_with_input(clerk, "court", "accept", reference, "--user", "zhong", "--socket",
+    done = run_with_stdin(clerk, "court", "accept", reference, "--user", "zhong", "--socket",
                           new.platform / "court.sock")
     number = until(lambda: told().get("case_number"), seconds=SETTLED_S)
     check(f"it has a case number: {number}", number, (done, told()))
@@ -183,9 +183,9 @@ def main():
         print("skipped: no nginx")
         sys.exit(SKIPPED)
     check = Checks()
-    with NewConsortium() as new:
+    with InstalledConsortium() as new:
         gateways = Gateways(new)
-        new.create()
+        new.create_keys_and_chain()
         new.join()
         with open(new.bank / "config.yaml", "a", encoding="utf-8") as config:
             config.write("court_read_every: 1s\n")

@@ -11,10 +11,12 @@ from datetime import datetime, timedelta
 from decimal import Decimal
 from pathlib import Path
 
-from support.bank.branch import documents, paper_at_court
+from support.bank.suit_corrections import documents_by_slot, filed_pdf_text
 from support.consortium import ROOT, Checks, Consortium
 from support.court.mock_court import CHINA
-from support.loans.claim_examples import NAME, EmptyBranch, Loan, count, pdf, push, vectors
+from support.loans.claim_examples import (
+    NAME, BankWithoutLoans, ExampleLoan, calculate_claims, load_loan_vectors, pdf,
+    push_example_loans)
 from support.waiting import until
 
 LOANS = int(sys.argv[1]) if len(sys.argv) > 1 else 2000 if os.environ.get("GUZHENG_SOAK") else 40
@@ -35,17 +37,18 @@ def yuan(text):
     return f"{Decimal(text):,}元"
 
 
-class Portfolio(EmptyBranch):
+class Portfolio(BankWithoutLoans):
     def __init__(self, chain):
         super().__init__(chain)
         self.court.policy["limits"] = {**self.court.policy["limits"], "batch_lines": 50}
-        habits = vectors()
-        self.loans = [Loan(n, habits[n % len(habits)]["input"]["records"]) for n in range(LOANS)]
+        habits = load_loan_vectors()
+        self.loans = [ExampleLoan(n, habits[n % len(habits)]["input"]["records"])
+                      for n in range(LOANS)]
         self.push(*self.loans)
         assert until(lambda: (r := chain.status()["records"])["published"] == r["total"])
 
     def push(self, *loans):
-        push(self.chain.api_port, list(loans))
+        push_example_loans(self.chain.api_port, list(loans))
 
     def post(self, user, path, body):
         return self.pages[user].ask("POST", path, body)
@@ -79,7 +82,7 @@ class Portfolio(EmptyBranch):
     def task(self, loan, since=None):
         """Its task `changed` on the board, once it has these reasons; without them as it is."""
         def look():
-            case = self.page(f"filings/{loan.reference}")
+            case = self.get_page(f"filings/{loan.reference}")
             task = next((t for t in case["tasks"] if t["task"] == "changed"), None)
             return {**case, **task} if task and set(since or []) <= set(task["since"]) else None
         if since:
@@ -88,7 +91,7 @@ class Portfolio(EmptyBranch):
 
 
 def check_list(desk, check):
-    for loan, answer in zip(desk.loans, count([(day(), x.records) for x in desk.loans]),
+    for loan, answer in zip(desk.loans, calculate_claims([(day(), x.records) for x in desk.loans]),
                             strict=True):
         loan.answer = answer
         loan.codes = {f["code"] for f in answer["findings"]}
@@ -105,7 +108,7 @@ def check_list(desk, check):
     check("the list has each loan in default, noticed or not, with the claim of its records",
           listed == wanted and unnoticed and len(wanted) < len(counted),
           set(listed.items()) ^ set(wanted.items()))
-    check("and so has the page", totals(desk.page("suits")["loans"]) == wanted)
+    check("and so has the page", totals(desk.get_page("suits")["loans"]) == wanted)
 
 
 def check_list_after_news(desk, check):
@@ -118,7 +121,7 @@ def check_list_after_news(desk, check):
     for _ in range(5):
         desk.repay(loan, amount="1.00")
         totals.append(listed_total())
-        loan.answer = count([(day(), loan.records)])[0]
+        loan.answer = calculate_claims([(day(), loan.records)])[0]
         wanted.append(loan.answer["result"]["total"])
     check("the list never shows a stored sum that a repayment has outdated",
           totals == wanted and len(set(totals)) == len(totals), (totals, wanted))
@@ -187,14 +190,14 @@ def check_arrivals(desk, check, by_moment):
 def check_papers(desk, check, drafted):
     sent = [x for x in drafted if x.reference in desk.court.lines]
     lines = [json.loads(desk.court.lines[x.reference][0]) for x in sent]
-    answers = count([(day(), x.filed_on) for x in sent])
+    answers = calculate_claims([(day(), x.filed_on) for x in sent])
     wrong = [(x.no, line["amount"], answer["result"])
              for x, line, answer in zip(sent, lines, answers, strict=True)
              if line["amount"] != answer["result"]["total"]
              or any(line["elements"].get(name, "0.00") != answer["result"][part]
                     for part, name in PARTS.items())
              or yuan(line["amount"]) not in "".join(
-                 paper_at_court(desk, documents(line)["complaint"]).split())]
+                 filed_pdf_text(desk, documents_by_slot(line)["complaint"]).split())]
     check(f"each of {len(sent)} complaints has the figures that its records gave when it was filed",
           not wrong and len(sent) > len(drafted) // 2, wrong[:3])
     return sent
@@ -205,7 +208,8 @@ def check_tasks(desk, check, sent, late):
         desk.repay(loan)
     overtaken = [x for x in sent if x.filed_on != x.records]
     untold = []
-    for loan, answer in zip(overtaken, count([(day(), x.records) for x in overtaken]), strict=True):
+    for loan, answer in zip(overtaken, calculate_claims([(day(), x.records) for x in overtaken]),
+                            strict=True):
         task = desk.task(loan, ["recount"]) or {"changes": [], "new_records": []}
         both = {"what": "欠款合计", "before": yuan(loan.answer["result"]["total"]),
                 "after": yuan(answer["result"]["total"])}
@@ -217,8 +221,8 @@ def check_tasks(desk, check, sent, late):
           overtaken and not untold, untold[:2])
     check("no other suit has one", not any(desk.task(x) for x in sent if x not in overtaken))
     check("it is the officer's until its last day",
-          desk.day_tasks("yu")["changed"] == len(overtaken)
-          and "changed" not in desk.day_tasks("feng"))
+          desk.todo_counts("yu")["changed"] == len(overtaken)
+          and "changed" not in desk.todo_counts("feng"))
 
 
 def check_reason(desk, check, loan):
@@ -230,7 +234,7 @@ def check_reason(desk, check, loan):
     for user, reason in (("yu", "以后再说"), ("xue", "当庭变更")):
         assert done(user, "--reason", reason)[0] == 0
     check("a reason waits for the reviewer", desk.task(loan)["reason"] == "当庭变更"
-          and desk.day_tasks("feng")["confirm"] == 1)
+          and desk.todo_counts("feng")["confirm"] == 1)
     check("who confirms the one that he has read", done("feng", "--reason", "以后再说")[0] == 1
           and done("feng")[0] == 0 and not desk.task(loan))
     loan.add("loan.status", {"status": "死亡", "occurred_at": f"{day(1)}T00:00:00+08:00"})
@@ -276,27 +280,27 @@ def check_undone(desk, check, loan):
 
 def check_terms(desk, check, model):
     """No record tells of them, so only who approves, files and sends can notice."""
-    loans = [Loan(LOANS + n, model.habit) for n in range(2)]
+    loans = [ExampleLoan(LOANS + n, model.habit) for n in range(2)]
     desk.push(*loans)
     for loan in loans:
         decide = [word for code in DECIDABLE for word in ("--decide", f"{code}=已核对")]
         loan.reference = desk.ask("yu", "draft", loan.no, *decide)[1]["drafts"][0]["reference"]
         loan.version = 1
         assert desk.approve(loan)[0] < 300
-    desk.court.manners = ["busy"] * 100
+    desk.court.faults = ["busy"] * 100
     assert desk.file(loans[0])[0] < 300
-    desk.wait(loans[0].reference, lambda f: f["state"] == "ready" and f["sent_s"])
+    desk.wait_for_filing(loans[0].reference, lambda f: f["state"] == "ready" and f["sent_s"])
     desk.chain.stop("bank")
     path = Path(re.findall(r"(?m)^suits: *(.*)", desk.config.read_text("utf-8"))[0])
     settings = json.loads(path.read_text("utf-8"))
     for branch in settings["branches"]:
         branch["terms"] = {"grace_days": "15"}
     path.write_text(json.dumps(settings), "utf-8")
-    desk.court.manners = []
+    desk.court.faults = []
     desk.chain.start_all()
     status, said = desk.ask("yu", "file", loans[1].reference)
     check("other terms of the lender stop a draft", status == 1 and "欠款合计" in said, said)
-    check("and hold what has not left", desk.wait_state(loans[0].reference, "held")
+    check("and hold what has not left", desk.wait_for_filing_state(loans[0].reference, "held")
           and loans[0].reference not in desk.court.lines)
 
 

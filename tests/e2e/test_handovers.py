@@ -4,11 +4,11 @@ people are invented."""
 import io
 import zipfile
 
-from support.bank.case_commands import run_with_input
+from support.bank.case_commands import run_with_stdin
 from support.bank.staff_ui import PASSWORD, StaffUiSetup
 from support.consortium import Checks, Consortium
-from support.http_api.list_export import list_body, save_list
-from support.named import Named
+from support.http_api.list_export import export_list_to_excel, list_export_body
+from support.named_accounts import NamedAccounts
 from support.page_client import PageClient
 from support.waiting import until
 
@@ -22,7 +22,7 @@ def expect(what, answer, status, words=""):
 
 
 def case(world, user, *words):
-    done = run_with_input(PASSWORD, "case", *words, "--user", user, "--socket", world.chain.socket)
+    done = run_with_stdin(PASSWORD, "case", *words, "--user", user, "--socket", world.chain.socket)
     assert done.returncode == 0, done.stderr
 
 
@@ -91,22 +91,25 @@ def check_handing(house, approved):
 
 def check_moving_and_leaving(house, feng, drafted):
     sec, ops = house.sec, house.ops
-    assert sec.change("sun", "move", role="复核", unit=HOUSE)[0] == 200
+    assert sec.change_account("sun", "move", role="复核", unit=HOUSE)[0] == 200
     check("the approver of a move is asked for a successor",
           "9 件未结案件调岗后无权办理" in act_of(ops, "sun", "allow")["says"])
-    expect("who may be named later", ops.change("sun", "allow"), 200, "9 件未结案件尚未移交")
+    expect("who may be named later", ops.change_account("sun", "allow"), 200,
+           "9 件未结案件尚未移交")
     refused = house.sun.sign_in().call("GET", f"suits/{drafted}")[1]["refused"]
     check("nobody reviews a suit of which she is the officer", "本人经办" in refused["approve"]
           and drafted not in str(house.sun.call("GET", "reviews")[1]), refused)
     check("the tasks wait for a successor", owners(feng) == {None}, owners(feng))
-    expect("the security administrator names one", sec.change(
+    expect("the security administrator names one", sec.change_account(
         "sun", "hand_over", successor=choice_of(act_of(sec, "sun", "hand_over"), "he")),
         200, "9 件")
     form = act_of(sec, "he", "leave")
     check("the form for leaving counts the suits, and offers who can take them all",
           "9 件未结案件" in form["says"] and choice_of(form, "cao") is None, form)
-    expect("a wrong successor stops the leaving", sec.change("he", "leave", successor="cao"), 400)
-    expect("the suits go with it", sec.change("he", "leave", successor=choice_of(form, "yu")), 200,
+    expect("a wrong successor stops the leaving",
+           sec.change_account("he", "leave", successor="cao"), 400)
+    expect("the suits go with it",
+           sec.change_account("he", "leave", successor=choice_of(form, "yu")), 200,
            "9 件案件已移交给于雅静")
     check("and so do the tasks", owners(feng) == {"于雅静"}, owners(feng))
     lines = house.aud.call("POST", "log", {"thing": drafted, "group": "案件办理"})[1]["lines"]
@@ -121,7 +124,8 @@ def check_moving_and_leaving(house, feng, drafted):
 def upload(house, content):
     if isinstance(content, str):
         content = f"工号,姓名,角色,机构\r\n{content}\r\n".encode("gbk")
-    return house.sec.confirmed("POST", "accounts", {"act": "import"}, {"file/1": ("file", content)})
+    return house.sec.call_with_one_time_code("POST", "accounts", {"act": "import"},
+                                             {"file/1": ("file", content)})
 
 
 def export(house):
@@ -131,7 +135,8 @@ def export(house):
              one["staff"]["role"], one["staff"]["unit"], one["staff"].get("trained_until", "")]
             for one in house.sec.accounts().values()]
     columns = [{"name": name, "type": "date" if name == "培训有效期" else "text"} for name in names]
-    return save_list(house.sec, list_body([], rows, columns=columns, title="人员清单")).body
+    return export_list_to_excel(house.sec,
+                                list_export_body([], rows, columns=columns, title="人员清单")).body
 
 
 def check_staff_file(house):
@@ -143,8 +148,8 @@ def check_staff_file(house):
         house, "2,乙,经办,青松支行（新设）\r\n,,,\r\n3,丙,复核,青松支行"), 200, "申请开立 2 人")
     check("and its approver is warned",
           "最接近的是“青棠支行”" in house.ops.accounts()["3"]["staff"]["unit_warning"])
-    expect("in a form too", house.sec.change("sun", "move", role="复核", unit=units[-1],
-                                             new_unit="白露支行"), 200, "“白露支行”未见于")
+    expect("in a form too", house.sec.change_account("sun", "move", role="复核", unit=units[-1],
+                                                     new_unit="白露支行"), 200, "“白露支行”未见于")
     assert upload(house, "007147,何雨晴,经办,青棠支行")[0] == 200
     expect("lost zeros open no second account", upload(house, "7147,何雨晴,经办,青棠支行"), 200,
            "申请开立 0 人")
@@ -172,15 +177,15 @@ def main():
         world = StaffUiSetup(chain)
         world.start()
         case(world, "yu", "draft", "--all")
-        port = int(world.told["BANK"].rpartition(":")[2])
+        port = int(world.environment["BANK"].rpartition(":")[2])
         reader = PageClient(port)
         reader.start_session(user="feng", password=PASSWORD)
         approved = min(until(lambda: suits(reader), lambda found: len(found) == 9))
         case(world, "feng", "approve", approved, "--confirm")
-        house = Named(world.bank, database=chain.databases["bank"])
-        house.open(port)
-        house.sun = house.person("sun", "officer", HOUSE, person="孙丽")
-        house.person("he", "officer", HOUSE, person="何平", number="H1")
+        house = NamedAccounts(world.bank, database=chain.databases["bank"])
+        house.sign_in_administrators(port)
+        house.sun = house.add_staff("sun", "officer", HOUSE, person="孙丽")
+        house.add_staff("he", "officer", HOUSE, person="何平", number="H1")
         check_moving_and_leaving(house, *check_handing(house, approved))
         check_staff_file(house)
     check.finish()

@@ -10,7 +10,7 @@ import tempfile
 from pathlib import Path
 
 from support.consortium import PROGRAM, ROOT, SKIPPED, Checks
-from support.install.fresh_root import USER, FreshRoot, unavailable_reason
+from support.install.debian_chroot import USER, DebianChroot, why_chroot_cannot_run
 from support.install.installed_bank import check_installed_bank
 
 BUILD = Path(PROGRAM).parent
@@ -82,7 +82,7 @@ def check_engine(check, root):
 
 
 def main():
-    if why := unavailable_reason():
+    if why := why_chroot_cannot_run():
         print(f"skipped: {why}")
         sys.exit(SKIPPED)
     check = Checks()
@@ -93,7 +93,7 @@ def main():
         scripts = subprocess.run(["dpkg-deb", "--info", package], text=True, capture_output=True,
                                  check=True).stdout
         check("the package has its scripts for removal", "prerm" in scripts and "postrm" in scripts)
-        with FreshRoot(depends + ", mount") as root:
+        with DebianChroot(depends + ", mount") as root:
             if sys.argv[1:] == ["git"]:
                 if install_clone(check, root, Path(name)):
                     check_demonstration(check, root, "/opt/guzheng/bin/guzheng-demo")

@@ -33,7 +33,7 @@ def check_interrupted_replacement(office, house, mount):
             break
         for path in mount.iterdir():
             path.unlink()
-        back = run("keepers", "recover", "--config", office.config, "--key", house.key("k1"))
+        back = run("keepers", "recover", "--config", office.config, "--key", house.key_path("k1"))
         check(f"a keeper brings the key back after {after} renames", back.returncode == 0, back)
     check("the keys are replaced in the end", done.returncode == 0 and after >= 2, said(done))
     check_apart("after a replacement", office.bank, mount)

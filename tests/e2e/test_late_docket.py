@@ -6,20 +6,20 @@ import subprocess
 import sys
 from datetime import date, timedelta
 
-from support.bank.case_commands import Desk
-from support.case_news import tell
+from support.bank.case_commands import CaseCommands
+from support.case_system_events import report_case_event
 from support.consortium import ROOT, Checks, Consortium
-from support.court.courts import Courts, approved, file_all
-from support.suits.suit_progress import RIGHTS, FollowedSuit
+from support.court.court_services import CourtServices, draft_and_approve_all, file_and_accept_suits
+from support.suits.suit_progress import RIGHTS, SuitDeadlineChecker
 from support.waiting import is_listening, until
-from support.year.simulation import SHIFTED_SANDBOX, set_clock
+from support.year.simulation import SHIFTED_SANDBOX, set_simulated_date
 
 check = Checks()
 SILENT_DAYS = 49
 BANK = "plaintiff"
 
 
-class LateSuit(FollowedSuit):
+class LateSuit(SuitDeadlineChecker):
     def __init__(self, desk, courts, reference, first):
         super().__init__(desk, courts, reference, check)
         self.number, self.first = self.status()["case_number"], first
@@ -43,17 +43,17 @@ class LateSuit(FollowedSuit):
 
     def hear(self, steps):
         for what, n, says in [*steps, ("答辩", 9, {"who": self.names["defendant"][0]})]:
-            tell(self.courts.case_port, self.number, what, on=self.day(n), **says)
-        self.entry("defence")
+            report_case_event(self.courts.case_port, self.number, what, on=self.day(n), **says)
+        self.wait_for_docket_entry("defence")
 
     def todos(self):
         return {code: (row.get("from"), row.get("last"), row["state"])
-                for code, row in self.rows().items() if code not in RIGHTS}
+                for code, row in self.deadlines().items() if code not in RIGHTS}
 
 
 def go_to_day(chain, courts, day):
     chain.stop_all()
-    set_clock(day)
+    set_simulated_date(day)
     (courts.loans / "behaviour.json").write_text('{"settings": {"court_step_s": 0}}', "utf-8")
     with open(chain.folder / "cases.log", "ab") as log:
         chain.children["cases"] = subprocess.Popen(
@@ -84,7 +84,7 @@ def check_judged(plain, muddled):
 def check_waiting(suit):
     suit.hear([("送达", 4, {"who": "查无此人"}), ("解除保全", 20, {"thing": 9}),
                *reversed(suit.before_trial([55, 62]))])
-    rows = suit.rows()
+    rows = suit.deadlines()
     check("the hearing is the one that was set last", rows["hearing"]["last"] == suit.day(62), rows)
     check("the release of an unknown thing ends no freeze",
           rows["renew"]["latest"] == suit.day(370), rows)
@@ -95,12 +95,12 @@ def check_waiting(suit):
 
 def main():
     with Consortium() as chain:
-        courts, desk = Courts(chain), Desk(chain)
+        courts, desk = CourtServices(chain), CaseCommands(chain)
         courts.start("cases")
         courts.start("court")
         desk.set_up()
-        references = approved(desk)[:3]
-        told = file_all(desk, courts, references).values()
+        references = draft_and_approve_all(desk)[:3]
+        told = file_and_accept_suits(desk, courts, references).values()
         first = date.fromisoformat(max(status["docket"][-1]["at"] for status in told)[:10])
         go_to_day(chain, courts, first + timedelta(days=SILENT_DAYS))
         plain, muddled, waiting = (LateSuit(desk, courts, r, first) for r in references)

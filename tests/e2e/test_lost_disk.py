@@ -7,11 +7,11 @@ import shutil
 import time
 
 from support.consortium import count, run
-from support.court.court_client import Platform, sm3, suit
+from support.court.court_client import CourtPlatform, build_filing, sm3
 from support.destruction import Office, said
 from support.evidence_client import Api, batch, lines, open_api, repayment
 from support.recovery.journaled_service import (
-    LARGE, Caller, JournaledService, check, make_pdf, serves_original)
+    LARGE, JournaledService, RecordPusher, bank_returns_original, check, make_pdf)
 from support.waiting import until
 
 IS_LONG = bool(os.environ.get("GUZHENG_SOAK"))
@@ -25,7 +25,7 @@ def disk_goes_and_comes(chain, bank, office, acknowledged):
     def has_alarm():
         return "code=disk_refused" in chain.log("bank")
 
-    caller, away = Caller(chain, "away", acknowledged), chain.folder / "away"
+    caller, away = RecordPusher(chain, "away", acknowledged), chain.folder / "away"
     bank.far.rename(away)
     check("the journal's disk is gone: an alarm says so", until(has_alarm), chain.log("bank"))
     check("nothing is acknowledged meanwhile", caller.push("away-1", None) == 503)
@@ -59,7 +59,7 @@ def submit_rows(chain, result):
 
 def lose_under_load(chain, acknowledged):
     chain.batch(2, 2)
-    callers = [Caller(chain, f"C{i}", acknowledged) for i in range(CALLERS)]
+    callers = [RecordPusher(chain, f"C{i}", acknowledged) for i in range(CALLERS)]
     check("a large original is taken", callers[0].push("large", make_pdf("large", LARGE)) == 201)
     for caller in callers:
         caller.start()
@@ -90,7 +90,7 @@ def check_all_is_there(chain, office, acknowledged, rows):
           said(taken))
     originals = [pair for pair in acknowledged.items() if pair[1]]  # fsck reads all of them
     check("the first originals, the large one and the last are handed out as they were pushed",
-          all(serves_original(chain, *pair) for pair in originals[:2] + originals[-CALLERS:]))
+          all(bank_returns_original(chain, *pair) for pair in originals[:2] + originals[-CALLERS:]))
 
 
 def journal_is_lost(bank):
@@ -128,7 +128,7 @@ def keys_go_elsewhere(chain, bank, office, record):
     chain.stop("bank")
     for path in masters:
         path.unlink()
-    back = run("keepers", "recover", "--config", bank.config, "--key", bank.key("k1"),
+    back = run("keepers", "recover", "--config", bank.config, "--key", bank.key_path("k1"),
                "--from", stick)
     check("with one, a keeper has them", "第 3 代" in back.stdout
           and all(path.read_bytes() == key for path, key in masters.items()),
@@ -149,7 +149,7 @@ def bank_loses_its_disk(chain):
     chain.stop("bank")
     bank.configure()
     open_api(chain)
-    caller = Caller(chain, "first", acknowledged)
+    caller = RecordPusher(chain, "first", acknowledged)
     caller.push("gone", make_pdf("gone"))
     gone = acknowledged.popitem()[0]
     caller.push("later", None)
@@ -198,14 +198,14 @@ def bank_loses_its_disk(chain):
 def court_loses_its_disk(chain):
     court = JournaledService(chain, "court", chain.place / "platform.yaml")
     court.configure()
-    filer = chain.open_court()
+    filer = chain.start_platform()
     socket = next(chain.place.rglob("*.sock"))
     backup = court.back_up("court", "backup", "--socket", socket)
     scan = make_pdf("scan", LARGE)
     for at in (0, LARGE // 2):
         filer.put(scan[at:at + LARGE // 2 if at == 0 else None], len(scan), at, sm3(scan))
     references = [f"J{n}" for n in range(5)]
-    receipts = [filer.post(suit(r))[0]["status"]["receipt"] for r in references]
+    receipts = [filer.post(build_filing(r))[0]["status"]["receipt"] for r in references]
     chain.kill("court")
 
     new = chain.folder / "new-court"  # the witness has its folder beside the platform's
@@ -213,14 +213,14 @@ def court_loses_its_disk(chain):
         shutil.rmtree(path) if path.is_dir() else path.unlink(missing_ok=True)
     forgotten = court.restore(backup, new)
     config = new / court.config.name
-    run("keepers", "recover", "--config", config, "--key", court.key("k2"), "--court")
+    run("keepers", "recover", "--config", config, "--key", court.key_path("k2"), "--court")
     refused = said(run("court", "--config", config, timeout=60))
     check("court: a restore that forgets the journal succeeds, but does not start",
           forgotten.returncode == 0 and "--without-journal" in refused, said(forgotten) + refused)
     shutil.rmtree(new)
     court.restore_and_start(backup, new)
     chain.place = new
-    filer = chain.open_court()
+    filer = chain.start_platform()
     check("court: each acknowledged filing is there with its receipt",
           [filer.get(f"/v1/filings/{r}")[2].get("receipt") for r in references] == receipts)
     answer = filer.put(scan[:1], len(scan), 0, sm3(scan))
@@ -229,7 +229,7 @@ def court_loses_its_disk(chain):
 
 
 def main():
-    with Platform() as chain:
+    with CourtPlatform() as chain:
         chain.start_all()
         court_loses_its_disk(chain)
         chain.stop("court")

@@ -6,16 +6,16 @@ import hmac
 
 from aiosmtpd.smtp import AuthResult
 
-from support.bank.reminding_bank import Bank
+from support.bank.reminding_bank import RemindingBank
 from support.consortium import Checks, Consortium
-from support.loans.scripted_loan import Staff
-from support.services.jumping_clock import JumpingClock
-from support.services.message_sinks import MAIL_PASSWORD, MailSink, make_tls
+from support.loans.scripted_loan import StaffClient
+from support.services.adjustable_clock import AdjustableClock
+from support.services.message_sinks import MAIL_PASSWORD, MockMailServer, make_tls_context
 
 check = Checks()
 
 
-class OfficeServer(MailSink):
+class OfficeServer(MockMailServer):
     """Announces the mechanisms in `offers`. It takes CRAM-MD5 only where that is all it offers."""
     offers, slow_at, clock = "LOGIN", None, None
 
@@ -23,7 +23,7 @@ class OfficeServer(MailSink):
         session.host_name = name
         return [f"250-AUTH {self.offers}" if "AUTH" in line else line for line in lines]
 
-    def sign_in(self, _server, _session, _envelope, _mechanism, given):
+    def authenticate(self, _server, _session, _envelope, _mechanism, given):
         self.sign_ins += 1
         return AuthResult(success=given.password == MAIL_PASSWORD.encode(), handled=False)
 
@@ -35,13 +35,13 @@ class OfficeServer(MailSink):
 
     async def handle_RCPT(self, *arguments):  # noqa: N802
         if self.slow_at == "recipient":
-            self.clock.pass_time(60)
+            self.clock.advance(60)
             await asyncio.Event().wait()
         return await super().handle_RCPT(*arguments)
 
     async def handle_DATA(self, *arguments):  # noqa: N802
         if self.slow_at == "data":
-            self.clock.pass_time(9 * 60)
+            self.clock.advance(9 * 60)
         return await super().handle_DATA(*arguments)
 
 
@@ -50,20 +50,20 @@ def check_mechanisms(bank, server, rows):
                          ("GSSAPI NTLM LOGIN", r"BANK\guzheng"), ("CRAM-MD5 LOGIN", "guzheng"),
                          ("DIGEST-MD5 PLAIN", "guzheng"), ("CRAM-MD5", "guzheng")]:
         server.offers, server.mails = offers, []
-        said = bank.trial(**rows, mail_user=user)
+        said = bank.send_test_message(**rows, mail_user=user)
         check(f"{user} signs in where {offers} is offered",
               said[0] == 0 and len(server.mails) == 1, said)
     server.offers = "GSSAPI"
-    said = bank.trial(**rows, mail_user="guzheng@bank.example")
+    said = bank.send_test_message(**rows, mail_user="guzheng@bank.example")
     check("without a usable mechanism the advice names those needed", "LOGIN" in said[1], said)
     server.offers, server.sign_ins = "PLAIN LOGIN", 0
-    said = bank.trial(**rows, mail_password_file="wrong")
+    said = bank.send_test_message(**rows, mail_password_file="wrong")
     check("a wrong password is tried once", "登录被拒绝" in said[1] and server.sign_ins == 1, said)
 
 
 def check_patience(bank, server, rows):
     bank.configure(**rows)
-    server.clock, server.slow_at = JumpingClock(bank.folder), "data"
+    server.clock, server.slow_at = AdjustableClock(bank.folder), "data"
     done = server.clock.run("try-message", "--config", bank.config)
     check("a mail that is confirmed after nine minutes is sent", done.returncode == 0, done)
     server.slow_at = "recipient"
@@ -75,21 +75,21 @@ def check_patience(bank, server, rows):
 def check_rates(bank):
     for kind, code in [("feishu", 11232), ("dingtalk", 130101), ("wecom", 45009)]:
         bank.chat.busy_code = lambda _, code=code: code
-        said = bank.trial(mail_url="", mail_to="", chat_kind=kind, chat_url_file=kind,
-                          chat_secret_file="" if kind == "wecom" else "sign")
+        said = bank.send_test_message(mail_url="", mail_to="", chat_kind=kind, chat_url_file=kind,
+                                      chat_secret_file="" if kind == "wecom" else "sign")
         check(f"{kind}'s rate limit is not blamed on the settings",
               said[0] == 1 and "限流" in said[1] and "核对" not in said[1], said)
 
 
 def main():
     with Consortium() as chain:
-        bank = Bank(chain)
+        bank = RemindingBank(chain)
         chain.start("bank")
         chain.wait_ready()
-        Staff(bank.port, bank.config, "yu", "officer")
+        StaffClient(bank.port, bank.config, "yu", "officer")
         chain.stop("bank")
         check_rates(bank)
-        server = OfficeServer(make_tls(bank.folder))
+        server = OfficeServer(make_tls_context(bank.folder))
         rows = {"mail_url": f"smtp://127.0.0.1:{server.port}", "chat_url_file": "",
                 "mail_to": "[{account: yu, address: yu@bank.example}]"}
         check_mechanisms(bank, server, rows)

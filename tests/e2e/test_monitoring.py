@@ -10,13 +10,14 @@ from contextlib import ExitStack
 
 from support.cluster import Cluster
 from support.consortium import PROGRAM, ROOT, Checks, free_ports, run
-from support.court.court_client import COURT, Key
+from support.court.court_client import COURT, SigningKey
 from support.evidence_client import repayment
-from support.loans.scripted_loan import CourtStaff, Staff
-from support.object_stores import Moto, set_rows
-from support.recovery.standby_pairs import Pair, must_run, push
-from support.services.message_sinks import MAIL_PASSWORD, ChatSink, MailSink, make_tls, write_secret
-from support.services.prometheus import Prometheus, manual_block
+from support.loans.scripted_loan import CourtStaffClient, StaffClient
+from support.object_stores import MotoStore, set_rows
+from support.recovery.standby_pairs import ActiveStandbyPair, must_run_guzheng, push_record
+from support.services.message_sinks import (
+    MAIL_PASSWORD, MockChatServer, MockMailServer, make_tls_context, write_secret_file)
+from support.services.prometheus import PrometheusServer, manual_code_block
 from support.waiting import is_listening, until
 
 from postgres import Postgres
@@ -39,17 +40,18 @@ class Court:
         self.folder, self.log = self.home / "court", cluster.folder / "platform.log"
         self.config, self.pages_port = self.folder / "config.yaml", free_ports(1)
         self.home.mkdir()
-        must_run("init-court", "--node", cluster.all[1].member.folder, "--folder", self.home,
-                 "--clock-check", "peers", "--filer", Key(self.home / "filer.pem", "ccb.sd").vkey,
-                 "--platform", f"http://127.0.0.1:{free_ports(1)}",
-                 "--court", f"{COURT}=云汀市青棠区人民法院")
+        must_run_guzheng("init-court", "--node", cluster.all[1].member.folder, "--folder",
+                         self.home, "--clock-check", "peers", "--filer",
+                         SigningKey(self.home / "filer.pem", "ccb.sd").vkey, "--platform",
+                         f"http://127.0.0.1:{free_ports(1)}", "--court",
+                         f"{COURT}=云汀市青棠区人民法院")
         (self.folder / "data").mkdir()  # for the accounts, which precede the first start
-        tls = make_tls(self.folder)
-        self.mail, self.chat = MailSink(tls), ChatSink(tls)
-        write_secret(self.folder / "mail.password", MAIL_PASSWORD)
-        write_secret(self.folder / "chat.url", self.chat.url("wecom"))
-        key = must_run("keygen", "--purpose", "backup", "--name", "backup", "--out",
-                       self.home / "backup.pem").strip()
+        tls = make_tls_context(self.folder)
+        self.mail, self.chat = MockMailServer(tls), MockChatServer(tls)
+        write_secret_file(self.folder / "mail.password", MAIL_PASSWORD)
+        write_secret_file(self.folder / "chat.url", self.chat.url("wecom"))
+        key = must_run_guzheng("keygen", "--purpose", "backup", "--name", "backup", "--out",
+                               self.home / "backup.pem").strip()
         set_rows(self.config, pages_port=self.pages_port, backup_keys=[key],
                  mail_url=f"smtp://127.0.0.1:{self.mail.port}", mail_from="gz@court.example",
                  mail_user="guzheng", mail_password_file="mail.password",
@@ -76,7 +78,7 @@ def check_settings(court):
     def run_manual():
         return [subprocess.run([PROGRAM, *line.split()[1:]], cwd=court.home, capture_output=True,
                                text=True, check=False)
-                for line in manual_block("sh", "try-message").splitlines()]
+                for line in manual_code_block("sh", "try-message").splitlines()]
 
     (court.folder / "chat.url").chmod(0o644)
     for done in *run_manual(), run("court", "--config", court.config):
@@ -92,9 +94,9 @@ def check_settings(court):
 
 def check_backup(court):
     shelf, restored = court.home / "backups", court.home / "restored"
-    must_run("backup", "--config", court.config, "--to", shelf)
-    must_run("restore", shelf, "--folder", restored, "--key", court.home / "backup.pem",
-             "--without-journal")
+    must_run_guzheng("backup", "--config", court.config, "--to", shelf)
+    must_run_guzheng("restore", shelf, "--folder", restored, "--key", court.home / "backup.pem",
+                     "--without-journal")
     check("the files for messages come back from a backup", all(
         (restored / name).read_bytes() == (court.folder / name).read_bytes()
         for name in ("mail.password", "chat.url", "sink.pem")))
@@ -132,7 +134,7 @@ def check_dashboard(prometheus, bank, people):
     def work_and_look():
         """A rate needs requests and records between two scrapes."""
         if any("publish_seconds" in q for q in waiting):
-            push(bank, repayment(f"event-{next(numbers)}", "HT-1"))
+            push_record(bank, repayment(f"event-{next(numbers)}", "HT-1"))
         for person in people:
             person.ask("session")
         waiting[:] = filter(lacks_data, waiting)
@@ -158,10 +160,10 @@ def check_dashboard(prometheus, bank, people):
 def main():
     cluster = Cluster(origin="guzheng/shandong")
     with ExitStack() as stack:
-        store = stack.enter_context(Moto())
+        store = stack.enter_context(MotoStore())
         server = stack.enter_context(Postgres(store.folder / "postgres", {"fsync": "off"}))
-        bank = Pair("bank", cluster, {**store.rows, "lease_time": "1h",
-                                      "database_url": server.create_database("bank")})
+        bank = ActiveStandbyPair("bank", cluster, {**store.rows, "lease_time": "1h",
+                                                   "database_url": server.create_database("bank")})
         bank.add_standby(free_ports(2))
         court = Court(cluster)
         configs = {"bank": [machine.config for machine in bank.machines], "court": [court.config],
@@ -173,11 +175,11 @@ def main():
         for part in cluster, bank:
             stack.enter_context(part)
         stack.callback(court.stop)
-        prometheus = stack.enter_context(Prometheus(cluster.folder / "prometheus", ports))
-        bank.first.start().wait_active()
+        prometheus = stack.enter_context(PrometheusServer(cluster.folder / "prometheus", ports))
+        bank.first.start().wait_until_active()
         bank.machines[1].start()
-        officer = Staff(bank.first.pages_port, bank.first.config, "yu", "officer")
-        staff = {name: CourtStaff(court.pages_port, court.config, name, *post)
+        officer = StaffClient(bank.first.pages_port, bank.first.config, "yu", "officer")
+        staff = {name: CourtStaffClient(court.pages_port, court.config, name, *post)
                  for name, post in STAFF.items()}
         check_settings(court)
         court.start()

@@ -8,11 +8,12 @@ import urllib.request
 import zipfile
 from datetime import datetime, timedelta, timezone
 
-from support.bank.case_commands import PASSWORDS, Desk, run_with_input
+from support.bank.case_commands import PASSWORDS, CaseCommands, run_with_stdin
 from support.consortium import ROOT, Checks, Consortium
-from support.court.courts import PASSWORD, Courts, approved, file_all
+from support.court.court_services import (
+    PASSWORD, CourtServices, draft_and_approve_all, file_and_accept_suits)
 from support.suits import motions
-from support.suits.motions import Staff, act, path_of
+from support.suits.motions import BankStaffClient, act, motion_api_path
 from support.waiting import is_listening, until
 
 ACCOUNT = "被申请人在云汀银行尾号7731的账户"
@@ -25,17 +26,17 @@ def today(days=0):
 class MotionSetup:
     def __init__(self, chain, check):
         self.chain, self.check = chain, check
-        self.courts, self.desk = Courts(chain), Desk(chain)
+        self.courts, self.desk = CourtServices(chain), CaseCommands(chain)
         self.courts.start("cases")
         self.courts.start("court")
         self.desk.branch = "云汀分行"
         self.desk.set_up()
-        self.suits = approved(self.desk)[:3]
-        self.statuses = file_all(self.desk, self.courts, self.suits[:2])
+        self.suits = draft_and_approve_all(self.desk)[:3]
+        self.statuses = file_and_accept_suits(self.desk, self.courts, self.suits[:2])
         self.config = self.desk.config.read_text("utf-8")
         self.sign_in()
         self.ruling = chain.folder / "ruling.pdf"
-        self.ruling.write_bytes(self.yu.must(f"suits/{self.suits[0]}/papers/head.pdf"))
+        self.ruling.write_bytes(self.yu.must_send(f"suits/{self.suits[0]}/papers/head.pdf"))
 
     def start_bank(self, setting=""):
         self.desk.config.write_text(self.config + setting, "utf-8")
@@ -45,25 +46,26 @@ class MotionSetup:
     def sign_in(self):
         port = self.courts.pages_port
         until(lambda: is_listening(port))
-        self.yu, self.feng = (Staff(port, name, PASSWORDS[name]) for name in ("yu", "feng"))
+        self.yu, self.feng = (BankStaffClient(port, name, PASSWORDS[name])
+                              for name in ("yu", "feng"))
 
     def judge(self, act_name, reference):
         court = self.statuses[self.suits[0]]["court"]
-        run_with_input(PASSWORD, "court", "account", "add",
+        run_with_stdin(PASSWORD, "court", "account", "add",
                        "--config", self.courts.place / "platform.yaml",
                        "--name", "judge", "--person", "judge", "--branch", court, "--role", "judge",
                        "--by", "test")
-        done = run_with_input(PASSWORD, "court", act_name, reference, "--ruling", self.ruling,
+        done = run_with_stdin(PASSWORD, "court", act_name, reference, "--ruling", self.ruling,
                               "--user", "judge", "--socket", self.courts.place / "court.sock")
         assert done.returncode == 0, done.stderr
 
     def refuses(self, what, who, motion, status, words, **body):
-        answer = who.send(path_of(motion), {"version": motion["version"], **body})
+        answer = who.send(motion_api_path(motion), {"version": motion["version"], **body})
         self.check(what, answer[0] == status and words in answer[1]["detail"], answer)
 
     def todos(self, who, suit):
         """The kinds of the rows of 今天 that are his, about motions and what courts refuse."""
-        rows = json.dumps(who.must("today"), ensure_ascii=False)
+        rows = json.dumps(who.must_send("today"), ensure_ascii=False)
         return {words for words in ("申请待复核", "申请尚未提交法院", "起诉材料法院未收件",
                                     "未准许本行的申请") if words in rows and suit in rows}
 
@@ -72,7 +74,7 @@ class MotionSetup:
         return {task["task"] for task in filings[0]["tasks"]}
 
     def pay(self, suit, number):
-        shown = self.yu.must(f"suits/{suit}")["suit"]
+        shown = self.yu.must_send(f"suits/{suit}")["suit"]
         contract = shown["contract"]["no"]
         item = {"event_number": f"HK-{number}", "source": "core", "kind": "loan.repayment",
                 "matter": contract, "fields": {
@@ -100,20 +102,22 @@ def scan_of(w, pdf, sheet):
 def upload(w, motion, scan):
     """Its paper, once the scan is read."""
     act(w.yu, motion, "scan", file=scan, again=True)
-    until(lambda: all(p["is_done"] for p in w.yu.must(f"suits/{motion['suit']}/motions")["piles"]),
+    until(lambda: all(p["is_done"]
+                      for p in w.yu.must_send(f"suits/{motion['suit']}/motions")["piles"]),
           seconds=600)
-    return w.yu.must(path_of(motion))["papers"][0]
+    return w.yu.must_send(motion_api_path(motion))["papers"][0]
 
 
 def folders_in_archive(w, suit, content):
-    archive = zipfile.ZipFile(io.BytesIO(w.yu.must(f"suits/{suit}/archive", {"reason": "归档"})))
+    archive = zipfile.ZipFile(io.BytesIO(w.yu.must_send(f"suits/{suit}/archive",
+                                                        {"reason": "归档"})))
     return {name.split("/")[0] for name in archive.namelist() if archive.read(name) == content}
 
 
 def check_review(w):
     """The motion, approved in its second version."""
     suit, check = w.suits[0], w.check
-    offers = w.yu.must(f"suits/{w.suits[2]}/motions")["offers"]
+    offers = w.yu.must_send(f"suits/{w.suits[2]}/motions")["offers"]
     check("nothing is asked of a court that has no suit", all("why" in o for o in offers), offers)
     first = motions.draft(w.yu, suit, "preservation", deposit="一个账户")
     again = w.yu.send(f"suits/{suit}/motions", {"kind": "preservation", "deposit": "另一个"})
@@ -124,27 +128,28 @@ def check_review(w):
     check("it waits for the reviewer", until(lambda: w.todos(w.feng, suit)) == {"申请待复核"})
     w.refuses("it goes back with a reason", w.feng, first, 400, "理由", act="return", reason=" ")
     act(w.feng, first, "return", reason="写明账号")
-    shown = w.yu.must(path_of(first))
+    shown = w.yu.must_send(motion_api_path(first))
     form = next(a for a in shown["acts"] if a["key"] == "draft")
     known = {field["key"]: field.get("known", "") for field in form["fields"]}
     check("he reads why, and finds what he wrote",
           (shown["note"], known["deposit"]) == ("写明账号", "一个账户"), shown)
     second = act(w.yu, act(w.yu, first, "draft", **{**known, "deposit": ACCOUNT}), "submit")
     w.refuses("what is approved is one version", w.feng, first, 409, "新版本", act="approve")
-    check("its paper can be opened", ACCOUNT in text_of(w.feng.must(f"{path_of(second)}/papers/1")))
+    check("its paper can be opened",
+          ACCOUNT in text_of(w.feng.must_send(f"{motion_api_path(second)}/papers/1")))
     return second
 
 
 def check_stamped(w, motion):
     suit, check = w.suits[0], w.check
-    before = w.yu.must(f"suits/{suit}")["filed"]
+    before = w.yu.must_send(f"suits/{suit}")["filed"]
     w.chain.stop("bank")
     w.start_bank("seal_required: true\n")
     motion = act(w.feng, motion, "approve")
     check("it waits for its seal", (motion["state"], motion["unsealed"]) == ("approved", 1)
           and until(lambda: w.todos(w.yu, suit)) == {"申请尚未提交法院"}, motion)
     w.refuses("and does not go without", w.yu, motion, 409, "尚未盖章", act="file")
-    printed = w.yu.must(f"{path_of(motion)}/papers/1")
+    printed = w.yu.must_send(f"{motion_api_path(motion)}/papers/1")
     paper = upload(w, motion, scan_of(w, printed, "1!"))
     check("a scan with a figure added is in doubt", "不一致" in paper["doubt"]["says"], paper)
     w.refuses("and is no seal", w.yu, motion, 409, "尚未盖章", act="file")
@@ -154,21 +159,21 @@ def check_stamped(w, motion):
     paper = act(w.yu, motion, "vouch", **doubt["acts"][0]["with"])["papers"][0]
     check("for a seal that is not seen a person vouches",
           "未检出印章" in doubt["says"] and "本人人工确认" in paper["how"], (doubt, paper))
-    sealed = w.yu.must(f"{path_of(motion)}/papers/1")
+    sealed = w.yu.must_send(f"{motion_api_path(motion)}/papers/1")
     motion = motions.wait(w.yu, act(w.yu, motion, "file"), lambda m: m["state"] == "received")
-    at_court = w.courts.clerk(w.statuses[suit]["court"], "show", motion["reference"])[1]
+    at_court = w.courts.run_as_clerk(w.statuses[suit]["court"], "show", motion["reference"])[1]
     digest = subprocess.run(["openssl", "sm3", "-r"], input=sealed, capture_output=True, check=True)
     check("the court has the scan", sealed != printed and digest.stdout[:64].decode() in at_court,
           at_court)
     check("and so has the suit's archive", folders_in_archive(w, suit, sealed) == {"申请"})
-    check("its receipt is there", motion["reference"].encode() in w.yu.must(
+    check("its receipt is there", motion["reference"].encode() in w.yu.must_send(
         f"filings/papers/{motion['reference']}/0"))
     w.refuses("what a court has is not dropped", w.yu, motion, 409, "法院已收件", act="drop",
               reason="不要了")
     w.judge("refuse", motion["reference"])
     motions.wait(w.yu, motion, lambda m: m["state"] == "refused" and len(m["court_papers"]) > 1)
     check("a refusal is told, and the suit goes on",
-          w.yu.must(f"suits/{suit}")["filed"] == before
+          w.yu.must_send(f"suits/{suit}")["filed"] == before
           and until(lambda: w.todos(w.yu, suit) == {"未准许本行的申请"}), w.todos(w.yu, suit))
     w.chain.stop("bank")
     w.start_bank()
@@ -181,7 +186,7 @@ def check_amendment(w):
     motion = act(w.yu, motions.draft(w.yu, suit, "amendment"), "submit")
     w.pay(suit, 2)
     w.refuses("a second one makes the draft old", w.feng, motion, 409, "重新起草", act="approve")
-    check("which its page says", "outdated" in w.feng.must(path_of(motion)))
+    check("which its page says", "outdated" in w.feng.must_send(motion_api_path(motion)))
     motion = motions.approve(w.yu, w.feng, act(w.yu, motion, "draft"))
     motions.wait(w.yu, motion, lambda m: m["state"] == "received")
     check("it goes by itself, and ends the task", until(lambda: "changed" not in w.tasks(suit)))
@@ -192,8 +197,8 @@ def check_amendment(w):
 def check_counter(w):
     suit, check = w.suits[2], w.check
     receipt = scan_of(w, w.ruling.read_bytes(), "1")
-    w.yu.must(f"suits/{suit}/days", {"act": "enter", "event": "filed", "on": today()},
-              proof=receipt)
+    w.yu.must_send(f"suits/{suit}/days", {"act": "enter", "event": "filed", "on": today()},
+                   proof=receipt)
     motion = motions.draft(w.yu, suit, "withdrawal", reason="settled")
     motion = motions.approve(w.yu, w.feng, motion)
     check("it follows its suit to the counter",
@@ -218,7 +223,7 @@ def check_untaken(w):
           and act(w.yu, unsent, "drop", reason="没有谈成")["state"] == "dropped", unsent)
     w.chain.stop("bank")
     w.courts.start("court")
-    until(lambda: w.courts.clerk(w.statuses[suit]["court"], "show", suit)[0] == 0)
+    until(lambda: w.courts.run_as_clerk(w.statuses[suit]["court"], "show", suit)[0] == 0)
     w.judge("deem-withdrawn", suit)
     w.start_bank()
     late = motions.wait(w.yu, late, lambda m: m["state"] == "untaken")
@@ -226,7 +231,7 @@ def check_untaken(w):
         lambda: w.todos(w.yu, suit) == {"申请尚未提交法院", "未准许本行的申请"}), late)
     act(w.yu, late, "drop", reason="案件已经结束")
     check("the one that was given up never arrives",
-          w.courts.clerk(w.statuses[suit]["court"], "show", unsent["reference"])[0] != 0)
+          w.courts.run_as_clerk(w.statuses[suit]["court"], "show", unsent["reference"])[0] != 0)
 
 
 def check_traces(w):

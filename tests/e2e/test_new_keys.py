@@ -6,11 +6,12 @@ import shutil
 from types import SimpleNamespace
 
 from support.bank import log_continuation
-from support.bank.log_continuation import adopt, certificates, config_of, new_keys
+from support.bank.log_continuation import (
+    adopt_new_log, export_certificates, generate_new_keys, member_config_path)
 from support.cluster import Sender, post
 from support.consortium import COURTS, Checks, count, rows, run, verify
 from support.destruction import Office
-from support.install.new_consortium import BANK, NewConsortium, must
+from support.install.new_consortium import BANK, InstalledConsortium, must_run_guzheng
 from support.waiting import until
 
 
@@ -33,13 +34,15 @@ def next_number(thief):
 def name_backups(chain):
     shelf = chain.folder / "shelf"
     shelf.mkdir()
-    key = must("keygen", "--purpose", "backup", "--name", "backup", "--out", chain.folder / "b.pem")
+    key = must_run_guzheng("keygen", "--purpose", "backup", "--name", "backup", "--out",
+                           chain.folder / "b.pem")
     with open(chain.bank / "config.yaml", "a", encoding="utf-8") as config:
         config.write(f"backup_folder: {shelf}\nbackup_keys: {json.dumps([key.strip()])}\n")
 
 
 def settle(check, chain, what):
-    check(what, until(lambda: log_continuation.is_settled(chain.status())), chain.log("bank"))
+    check(what, until(lambda: log_continuation.is_fully_cosigned(chain.status())),
+          chain.log("bank"))
 
 
 def refusals_of_init(check, chain, size, keys):
@@ -62,14 +65,14 @@ def refusals_of_init(check, chain, size, keys):
 def refusals_of_adopt(check, chain, shared):
     config = chain.chain / "bank/config.yaml"
     before = sorted(p.name for p in config.parent.iterdir())
-    done = adopt(shared, config_of(chain, "court-high"))
+    done = adopt_new_log(shared, member_config_path(chain, "court-high"))
     check("not while its process runs", done.returncode == 1 and "请先停止" in done.stderr, done)
     cut = shutil.copytree(shared, chain.folder / "cut")
     entries = cut / "log/chain/submissions"
     entries.write_bytes(entries.read_bytes()[:-1])
-    done = adopt(cut, config, "--take-over")
+    done = adopt_new_log(cut, config, "--take-over")
     check("not with entries cut short", done.returncode == 1 and "重新取得" in done.stderr, done)
-    done = adopt(shared, config)
+    done = adopt_new_log(shared, config)
     check("the thief's entries need a person's word", done.returncode == 1 and
           "有 1 条以本机构名义" in done.stderr and "--take-over" in done.stderr, done)
     check("nothing has changed", before == sorted(p.name for p in config.parent.iterdir()))
@@ -77,11 +80,11 @@ def refusals_of_adopt(check, chain, shared):
 
 def refusals_of_court(check, chain, shared, keys):
     """Whoever runs init-chain writes what the courts are given."""
-    config, early = config_of(chain, "court-high"), chain.folder / "early"
+    config, early = member_config_path(chain, "court-high"), chain.folder / "early"
     chain.stop("court-high")
-    must("init-chain", "--continues", chain.folder / "early-log", "--genesis",
-         chain.bank / "genesis.json", *keys, "--folder", early)
-    done = adopt(early, config)
+    must_run_guzheng("init-chain", "--continues", chain.folder / "early-log", "--genesis",
+                     chain.bank / "genesis.json", *keys, "--folder", early)
+    done = adopt_new_log(early, config)
     check("a court drops nothing that it has cosigned", done.returncode == 1 and
           "--no-quorum" in done.stderr, done)
     lowered = ("group courts 2", "group courts 1")
@@ -92,26 +95,27 @@ def refusals_of_court(check, chain, shared, keys):
         altered = shutil.copytree(shared, chain.folder / f"altered-{n}")
         for name in names:
             (altered / name).write_text(new.join((altered / name).read_text().rsplit(old, 1)))
-        done = adopt(altered, config)
+        done = adopt_new_log(altered, config)
         check(f"nor takes {what}", done.returncode == 1 and words in done.stderr, done)
-    done = adopt(shared, config)
+    done = adopt_new_log(shared, config)
     check("it is told whose keys change", f"{BANK} 的 submission" in done.stdout, done)
 
 
 def replace_stolen(check, chain):
     bank, shared = chain.chain / "bank", chain.folder / "second"
     chain.stop("bank")
-    size = log_continuation.log_heads(bank / "genesis.json", bank / "log")["size"]
-    keys = (*new_keys(bank / "config.yaml"), *new_keys(config_of(chain, "court-basic")))
+    size = log_continuation.read_log_heads(bank / "genesis.json", bank / "log")["size"]
+    keys = (*generate_new_keys(bank / "config.yaml"),
+            *generate_new_keys(member_config_path(chain, "court-basic")))
     refusals_of_init(check, chain, size, keys)
-    must("init-chain", "--continues", bank / "log", "--genesis", bank / "genesis.json", "--at",
-         size, *keys, "--folder", shared)
+    must_run_guzheng("init-chain", "--continues", bank / "log", "--genesis", bank / "genesis.json",
+                     "--at", size, *keys, "--folder", shared)
     refusals_of_adopt(check, chain, shared)
     refusals_of_court(check, chain, shared, keys)
     for what in ("the bank adopts it", "and may say so again"):
-        done = adopt(shared, bank / "config.yaml", "--take-over")
+        done = adopt_new_log(shared, bank / "config.yaml", "--take-over")
         check(what, done.returncode == 0, done.stderr)
-    log_continuation.courts_adopt(chain, shared)
+    log_continuation.switch_courts_to_new_log(chain, shared)
     chain.start("bank")
     return shared
 
@@ -121,13 +125,13 @@ def replace_masters(check, bank):
     before = {key: key.read_bytes() for key in bank.rglob("*master.key")}
     safe, config = bank.with_name("safe"), bank / "kept.yaml"
     safe.mkdir()
-    keepers = [must("keygen", "--purpose", "backup", "--name", name, "--out", safe / name).strip()
-               for name in ("keeper.a", "keeper.b")]
+    keepers = [must_run_guzheng("keygen", "--purpose", "backup", "--name", name, "--out",
+                                safe / name).strip() for name in ("keeper.a", "keeper.b")]
     config.write_text(f"{(bank / 'config.yaml').read_text()}keeper_keys: {json.dumps(keepers)}\n")
     stale = shutil.copytree(bank, bank.with_name("stale"), ignore=shutil.ignore_patterns("*.sock"))
     replace = ("make-master", "--replace", "--keys-to", safe, *log_continuation.BY, "--config")
-    must("keepers", "seal", "--config", config, "--to", safe)
-    must(*replace, config)
+    must_run_guzheng("keepers", "seal", "--config", config, "--to", safe)
+    must_run_guzheng(*replace, config)
     sealed = (safe / "master-keys.sealed").read_bytes()
     done = run(*replace, stale / config.name)
     check("an older copy leaves the keepers' only file alone", "backup_void" in done.stderr and
@@ -153,16 +157,17 @@ def destroyed_in_a_copy(check, chain, record):
 def replace_again(check, chain, second):
     """Nothing is stolen and nothing waits, so no size is needed."""
     bank, shared = chain.chain / "bank", chain.folder / "third"
-    record = log_continuation.records(chain.socket)[0]["id"]
+    record = log_continuation.find_all_records(chain.socket)[0]["id"]
     chain.stop("bank")
-    must("init-chain", "--continues", bank / "log", "--genesis", bank / "genesis.json",
-         *new_keys(bank / "config.yaml"), "--folder", shared)
-    must("ledger", "adopt", shared, "--config", bank / "config.yaml", *log_continuation.BY)
+    must_run_guzheng("init-chain", "--continues", bank / "log", "--genesis", bank / "genesis.json",
+                     *generate_new_keys(bank / "config.yaml"), "--folder", shared)
+    must_run_guzheng("ledger", "adopt", shared, "--config", bank / "config.yaml",
+                     *log_continuation.BY)
     replace_masters(check, bank)
     destroyed_in_a_copy(check, chain, record)
-    done = adopt(second, bank / "config.yaml")
+    done = adopt_new_log(second, bank / "config.yaml")
     check("there is no way back to the one before", done.returncode == 1, done)
-    log_continuation.courts_adopt(chain, shared)
+    log_continuation.switch_courts_to_new_log(chain, shared)
     chain.start("bank")
     settle(check, chain, "with nothing to send all courts cosign under the third keys")
     return shared
@@ -177,19 +182,19 @@ def copies_come_back(check, chain):
     chain.start_all()
     settle(check, chain, "a continued log comes back from the courts, and a mirror from the log")
     status, report = verify(chain.bank / "policy-history.json",
-                            certificates(chain.socket, chain.folder / "fetched"))
+                            export_certificates(chain.socket, chain.folder / "fetched"))
     check("with valid certificates", status == 0, report)
 
 
 def times_of(policy, folder):
     return {r["entry"]["id"]: (r["result"], r["times"]["quorum_time"])
-            for r in log_continuation.reports(policy, folder)}
+            for r in log_continuation.verify_certificates(policy, folder)}
 
 
 def main():
     check = Checks()
-    with NewConsortium() as chain:
-        chain.create()
+    with InstalledConsortium() as chain:
+        chain.create_keys_and_chain()
         chain.join()
         name_backups(chain)
         chain.start_all()
@@ -197,9 +202,9 @@ def main():
         chain.submit(first)
         settle(check, chain, "all courts have cosigned the first records")
         shutil.copytree(chain.bank / "log", chain.folder / "early-log")
-        old = certificates(chain.socket, chain.folder / "old")
-        promise = log_continuation.receipt(chain.socket, log_continuation.records(chain.socket)[0],
-                                           chain.folder)
+        old = export_certificates(chain.socket, chain.folder / "old")
+        promise = log_continuation.export_receipt(
+            chain.socket, log_continuation.find_all_records(chain.socket)[0], chain.folder)
         done = run("make-master", "--replace", "--config", chain.bank / "config.yaml", "--by", "x")
         check("no master key changes under a running bank", "请先停止" in done.stderr, done)
         thief = thief_of(chain)
@@ -226,18 +231,18 @@ def main():
         shared = replace_again(check, chain, shared)
 
         before = times_of(chain.policy, old)
-        new = certificates(chain.socket, chain.folder / "new")
+        new = export_certificates(chain.socket, chain.folder / "new")
         after = times_of(shared / "policy-history.json", new)
         check("all are valid", [result for result, _ in after.values()] ==
               ["valid"] * (rows(first) + rows(second)), after)
         check("the old ones with their times", before and before.items() <= after.items(), before)
         check("a receipt of the first key is kept",
-              log_continuation.verdict(shared, thief.member.url, promise) == "kept")
+              log_continuation.verify_against_log(shared, thief.member.url, promise) == "kept")
         done = run("reconcile", "--socket", chain.socket)
         check("bank, log and courts agree", done.returncode == 0, done.stdout + done.stderr)
         chain.stop_all()
         for name in ["bank", *COURTS]:
-            done = run("fsck", "--config", config_of(chain, name))
+            done = run("fsck", "--config", member_config_path(chain, name))
             check(f"fsck of {name}", done.returncode == 0, done.stdout + done.stderr)
         copies_come_back(check, chain)
     check.finish()

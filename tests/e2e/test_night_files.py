@@ -6,9 +6,9 @@ import json
 import subprocess
 from datetime import datetime, timedelta, timezone
 
-from support.bank.case_commands import Desk
+from support.bank.case_commands import CaseCommands
 from support.consortium import Checks, Consortium, count, free_ports, run
-from support.loans.scripted_loan import SCAN, Staff
+from support.loans.scripted_loan import SCAN, StaffClient
 from support.signed_pdf import plain_pdf
 from support.waiting import until
 
@@ -35,7 +35,7 @@ def night_files():
         "CONT": [{**person, "CUST_TYPE": "小微企业主", "CONT_AMT": "100000.00",
                   "EXEC_RATE": "3.600000", "OVERDUE_RATE": "5.400000", "SIGN_DT": signed,
                   "START_DT": signed, "END_DT": maturity, "REPAY_TYPE": "按月付息到期还本",
-                  "CHANNEL": "手机银行", "LENDER": LENDER, "BRANCH_NAME": Desk.branch,
+                  "CHANNEL": "手机银行", "LENDER": LENDER, "BRANCH_NAME": CaseCommands.branch,
                   "TEMPLATE_ID": text["template_id"], "TEMPLATE_VERSION": text["template_version"],
                   "FILE_NAME": "contract.pdf"}],
         "PARTY": [{**person, "ROLE_TYPE": "小微企业主", "PEOPLE": "汉族", "INPUT_DT": signed,
@@ -95,7 +95,7 @@ def draft_mappings(chain, check):
         export(chain, chain.folder / kind, kind.partition(".")[0], rows, "--kind", kind)
 
 
-class NightDesk(Desk):
+class NightDesk(CaseCommands):
     def write_loans(self, folder, now):
         """Only the settings: the loan comes in the night's files."""
         folder.mkdir()
@@ -180,7 +180,7 @@ def main():
         check_certificates(chain, check)
         cards = [chain.submit(chain.folder / kind) for kind in card_files()]
         check("the identity card is recorded", all(count(c, "accepted") for c in cards), cards)
-        staff = Staff(port, desk.config, "zhou", "officer", desk.branch)
+        staff = StaffClient(port, desk.config, "zhou", "officer", desk.branch)
         staff.sign_in()
         loan = until(lambda: staff.ask("loans/find", {"text": CONTRACT})["loans"])[0]["id"]
         check_loan_page(staff, loan, check)

@@ -6,18 +6,19 @@ import threading
 import urllib.parse
 
 from support.consortium import Checks, run
-from support.court.court_client import PDF, Platform
+from support.court.court_client import PDF, CourtPlatform
 from support.destruction import said
-from support.object_stores import BUCKET, KEY_ID, SECRET, GatewayHandler, error, set_rows
-from support.services.jumping_clock import JumpingClock
+from support.object_stores import (
+    BUCKET, KEY_ID, SECRET, S3ProxyHandler, s3_error_response, set_rows)
+from support.services.adjustable_clock import AdjustableClock
 from support.waiting import until
 
 PAGE_KEYS = 3
 check = Checks()
 
 
-class Request(GatewayHandler):
-    def forward(self):
+class Request(S3ProxyHandler):
+    def forward_to_store(self):
         url, objects = urllib.parse.urlsplit(self.path), self.server.objects
         key = url.path.removeprefix(f"/{BUCKET}/")
         if url.query:
@@ -28,7 +29,7 @@ class Request(GatewayHandler):
         if self.command == "DELETE":
             objects.pop(key, None)
             return 204, b""
-        return (200, objects[key]) if key in objects else error(404, "NoSuchKey")
+        return (200, objects[key]) if key in objects else s3_error_response(404, "NoSuchKey")
 
 
 class OlderStore(http.server.ThreadingHTTPServer):
@@ -63,14 +64,14 @@ def whole_log(chain):
 
 def open_and_sweep(chain):
     (chain.folder / "court.log").unlink(missing_ok=True)
-    filer = chain.open_court()
+    filer = chain.start_platform()
     until(lambda: "the sweep has ended" in whole_log(chain))
     return filer
 
 
 def check_refusals(chain, store, config):
     for code in ("SecondLevelDomainForbidden", "PathStyleDomainForbidden"):
-        store.meddle = lambda _, code=code: error(403, code)
+        store.meddle = lambda _, code=code: s3_error_response(403, code)
         done = run("check-config", config)
         check(f"{code} leads to the other form of address", "桶名.主机" in said(done), done)
     store.meddle, store.takes_marker = lambda _: None, False
@@ -110,7 +111,7 @@ def check_slow_lists(chain, store):
             raise ConnectionError
 
     store.meddle = hold
-    filer = chain.open_court()
+    filer = chain.start_platform()
     until(asked.is_set)
     check("the platform serves while a list is under way", filer.put(PDF + b"1")[0] < 300)
     check("and stops without waiting for it", chain.stop("court") == 0
@@ -125,8 +126,8 @@ def check_slow_lists(chain, store):
 
 
 def check_way_back(chain, store, config):
-    clock, delays = JumpingClock(chain.folder), iter([120])
-    store.meddle = lambda r: is_list(r) and (s := next(delays, 0)) and clock.pass_time(s)
+    clock, delays = AdjustableClock(chain.folder), iter([120])
+    store.meddle = lambda r: is_list(r) and (s := next(delays, 0)) and clock.advance(s)
     done = clock.run("originals", "to-files", "--config", config, "--court")
     check("originals come back although a page takes two minutes",
           done.returncode == 0 and "3 个原件" in said(done) and clock.ahead_s > 0, done)
@@ -134,7 +135,7 @@ def check_way_back(chain, store, config):
 
 def main():
     store = OlderStore()
-    with Platform() as chain:
+    with CourtPlatform() as chain:
         config, key_file = chain.place / "platform.yaml", chain.folder / "access-key"
         key_file.touch(0o600)
         key_file.write_text(f"{KEY_ID}\n{SECRET}\n")

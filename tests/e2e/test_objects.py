@@ -13,12 +13,13 @@ import threading
 from concurrent.futures import ThreadPoolExecutor
 
 from support.consortium import PROGRAM, Checks, count, rows, run
-from support.court.court_client import PDF, Platform, sm3
+from support.court.court_client import PDF, CourtPlatform, sm3
 from support.destruction import Office, said
 from support.evidence_client import repayment
 from support.large import Memory, contract, post, post_item, write_large
-from support.object_stores import BUCKET, KEY_ID, SECRET, Gateway, Moto, Seaweed, error, set_rows
-from support.recovery.backups import MASTERS, WAIT_S, make_key, restore
+from support.object_stores import (
+    BUCKET, KEY_ID, SECRET, FaultyS3Proxy, MotoStore, SeaweedStore, s3_error_response, set_rows)
+from support.recovery.backups import MASTERS, WAIT_S, make_backup_key, restore
 from support.waiting import until
 
 LARGE = 48 << 20  # The signatures of a smaller contract are looked at in memory.
@@ -40,7 +41,7 @@ def is_blob(path):
 
 class Bank:
     def __init__(self, chain, store):
-        self.chain, self.store, self.gateway = chain, store, Gateway(store)
+        self.chain, self.store, self.gateway = chain, store, FaultyS3Proxy(store)
         self.home = chain.chain / "bank"
         self.config = self.home / "config.yaml"
         self.large = chain.folder / "large.pdf"
@@ -92,11 +93,11 @@ def wrong_settings(bank):
             timeout=WAIT_S, env={**os.environ, "FAKETIME": "+2h",
                                  "LD_PRELOAD": "/usr/$LIB/faketime/libfaketimeMT.so.1"}), 1, "时钟")
     set_rows(bank.config, **right)
-    bank.gateway.meddle = lambda p: p.command == "DELETE" and error(403, "AccessDenied")
+    bank.gateway.meddle = lambda p: p.command == "DELETE" and s3_error_response(403, "AccessDenied")
     ends("and a key that may not delete", bank.run("bank"), 1, "权限")
     bank.gateway.meddle = hang_up
     ends("and a store that has never answered", bank.run("bank"), 1, "无响应")
-    bank.gateway.mend()
+    bank.gateway.stop_failures()
     check("none of this binds the bank to a store", not list(bank.home.glob("*/object-store")))
 
 
@@ -117,7 +118,7 @@ def intake(bank):
     bank.gateway.requests.clear()
     check("pushed ones too", [bank.push(f"P{i}")[0] for i in range(8)] == [201] * 8)
     check("over kept connections", len({r[2] for r in bank.gateway.requests if r[0] == "PUT"}) < 4)
-    once = iter([error(503, "SlowDown")])
+    once = iter([s3_error_response(503, "SlowDown")])
     bank.gateway.meddle = lambda p: p.command == "PUT" and next(once, None)
     check("one stumble is not noticed", bank.push("S")[0] == 201 and next(once, None) is None)
 
@@ -134,7 +135,7 @@ def large_original(bank):
     status, record = bank.push("L1", bank.large)
     check("others are recorded while a large one is sent", (status, meanwhile) == (201, [201]))
     check("it goes in within constant memory", memory.is_below(LARGE / 2), memory.more())
-    bank.gateway.mend()
+    bank.gateway.stop_failures()
     bank.chain.submit(bank.chain.folder / "batch-2")
     memory = Memory(bank.chain)
     until(lambda: bank.ask("certificate", "--all", "--every", "-o",
@@ -148,11 +149,11 @@ def large_original(bank):
 
 def move_there(bank):
     files = bank.files()
-    bank.gateway.meddle = lambda p: (
-        is_blob(p.path) and p.command == "GET" and p.forward()[0] == 200 and (200, b"\1other"))
+    bank.gateway.meddle = lambda p: (is_blob(p.path) and p.command == "GET"
+                                     and p.forward_to_store()[0] == 200 and (200, b"\1other"))
     ends("what does not come back the same", bank.run("originals", "to-store"), 1, "不一致")
     check("stays a file", bank.files() == files)
-    bank.gateway.mend()
+    bank.gateway.stop_failures()
     ends("moved while the bank runs", bank.run("originals", "to-store"), 0, f"{len(files)} 个原件")
     check("no file is left", files and not bank.files())
     ends("again there is nothing to do", bank.run("originals", "to-store"), 0, "0 个原件")
@@ -170,7 +171,7 @@ def outages(bank, record):
         return bank.ask("certificate", record, "--all", "-o", bank.chain.folder / "one/c.gzcert")
 
     for number, (what, meddle) in enumerate([
-            ("away", hang_up), ("empty", lambda _: error(404, "NoSuchKey")),
+            ("away", hang_up), ("empty", lambda _: s3_error_response(404, "NoSuchKey")),
             ("a gateway's page", lambda _: (200, b"<html>maintenance</html>"))]):
         bank.gateway.meddle = meddle
         done = certify()
@@ -181,9 +182,9 @@ def outages(bank, record):
         check("no comparison", done.returncode and "对象存储" in said(done), done)
         check("an alarm, and none of damage", bank.chain.has_alarm(AWAY)
               and bank.chain.has_no_alarm("store_damaged"))
-        bank.gateway.mend()
+        bank.gateway.stop_failures()
         check("it recovers by itself", until(lambda n=number: bank.push(f"A{n}")[0] == 201))
-    bank.gateway.meddle = lambda p: p.command == "PUT" and error(507, "StorageFull")
+    bank.gateway.meddle = lambda p: p.command == "PUT" and s3_error_response(507, "StorageFull")
     batch = bank.chain.batch(part=3, loans=1)[0]
     done = bank.ask("submit", batch)
     check("full: a batch is told so", done.returncode and "对象存储" in said(done), done)
@@ -194,7 +195,7 @@ def outages(bank, record):
     check("fsck says that it cannot check", done.returncode > 1 and "无响应" in said(done), done)
     bank.chain.start_all()
     check("a bank starts while its store is away", bank.chain.has_alarm(AWAY))
-    bank.gateway.mend()
+    bank.gateway.stop_failures()
     check("the alarm's cause ends", bank.chain.has_no_alarm(AWAY))
     check("the batch goes in", until(lambda: bank.ask("submit", "--wait", batch).returncode == 0))
 
@@ -224,9 +225,9 @@ def back_up(bank):
     check("which reads every object and changes none", bank.store.blobs()
           == {path.split("/", 2)[2] for _, path, _ in bank.gateway.requests if is_blob(path)}
           and {r[0] for r in bank.gateway.requests} == {"GET"})
-    bank.gateway.meddle = lambda p: is_blob(p.path) and error(404, "NoSuchKey")
+    bank.gateway.meddle = lambda p: is_blob(p.path) and s3_error_response(404, "NoSuchKey")
     ends("and fails where they are gone", bank.ask("backup", "check", shelf), 1, "原件")
-    bank.gateway.mend()
+    bank.gateway.stop_failures()
     check("one more comes after the backup", bank.push("late")[0] == 201)
     bank.chain.kill("bank")
     done = restore(bank.chain, next(shelf.iterdir()), copy, "--journal",
@@ -253,12 +254,12 @@ def destroy(bank, office, copy):
         ends("and then the other does not", office.destroy(), 1, "originals claim")
         ends("which claims it back", bank.run("originals", "claim"), 0)
     check("all objects are there", bank.store.blobs() == before)
-    bank.gateway.meddle = lambda p: is_blob(p.path) and error(500, "InternalError")
+    bank.gateway.meddle = lambda p: is_blob(p.path) and s3_error_response(500, "InternalError")
     ends("a destruction is cut off by the store", office.destroy(), 1, "对象存储")
     bank.chain.start_all()
     check("the bank starts, and says so", bank.chain.has_alarm("destroy_unfinished"))
     bank.chain.stop("bank")
-    bank.gateway.mend()
+    bank.gateway.stop_failures()
     bank.chain.start_all()
     check("the next start removes head and segments", len(before - bank.store.blobs()) == 2)
 
@@ -269,13 +270,13 @@ def platform(bank):
     config, paper = chain.place / "platform.yaml", PDF + os.urandom(2 << 20)
     set_rows(config, **{**bank.gateway.rows, "object_store_url":
                         f"https://{BUCKET}.localhost:{bank.gateway.server_port}"})
-    filer = chain.open_court()
+    filer = chain.start_platform()
     filer.put(paper[:1 << 20], len(paper), 0, sm3(paper))
     bank.gateway.meddle = hang_up
     rest = (paper[1 << 20:], len(paper), 1 << 20, sm3(paper))
     check("a platform without its store answers 503",
           (filer.put(*rest)[0], filer.get(f"/v1/files/{sm3(PDF)}")[0]) == (503, 503))
-    bank.gateway.mend()
+    bank.gateway.stop_failures()
     check("then takes a file and gives it back", until(lambda: filer.put(*rest)[0] < 300)
           and filer.get(f"/v1/files/{sm3(paper)}")[2] == paper)
     chain.stop("court")
@@ -283,7 +284,7 @@ def platform(bank):
     sweep(bank, config, place)
     ends("its files come back", run("originals", "to-files", "--config", config, "--court"), 0)
     set_rows(config, object_store_url=None)
-    check("and are served", chain.open_court().get(f"/v1/files/{sm3(paper)}")[2] == paper)
+    check("and are served", chain.start_platform().get(f"/v1/files/{sm3(paper)}")[2] == paper)
 
 
 def sweep(bank, config, place):
@@ -297,13 +298,13 @@ def sweep(bank, config, place):
     def all_are_old(passage):
         if "list-type" in passage.path and not store.checks_signatures:
             passage.path += "&max-keys=3"
-        status, body = passage.forward()
+        status, body = passage.forward_to_store()
         return status, re.sub(rb"<LastModified>\d{4}", b"<LastModified>2020", body)
 
     def swept():
         log = bank.chain.folder / "court.log"
         start = log.stat().st_size
-        bank.chain.open_court()
+        bank.chain.start_platform()
         until(lambda: b"the sweep has ended" in log.read_bytes()[start:])
         bank.chain.stop("court")
         return before - store.keys()
@@ -315,16 +316,17 @@ def sweep(bank, config, place):
           and "object_store_unclaimed" in bank.chain.log("court"), bank.chain.log("court"))
     run("originals", "claim", "--config", config, "--court")
     check("the owner sweeps its old orphans from all pages, and nothing else", swept() == orphans)
-    bank.gateway.mend()
+    bank.gateway.stop_failures()
 
 
 def move_back(bank, files):
     ends("nothing comes back while the bank runs", bank.run("originals", "to-files"), 1, "停止")
     bank.chain.stop("bank")
-    bank.gateway.meddle = lambda p: p.path.endswith(".segments") and error(500, "InternalError")
+    bank.gateway.meddle = lambda p: p.path.endswith(".segments") and s3_error_response(
+        500, "InternalError")
     ends("a move that is cut off says so", bank.run("originals", "to-files"), 1, "迁移未完成")
     check("and the bank stays bound", len(list(bank.home.glob("*/object-store"))) == 2)
-    bank.gateway.mend()
+    bank.gateway.stop_failures()
     ends("repeated, it ends", bank.run("originals", "to-files"), 0, "去掉")
     check("the first files are as they were", files.items() < bank.files().items())
     set_rows(bank.config, object_store_url=None)
@@ -332,12 +334,13 @@ def move_back(bank, files):
 
 
 def main():
-    with (Seaweed if "seaweed" in sys.argv else Moto)() as store, Platform() as chain:
+    with (SeaweedStore if "seaweed" in sys.argv
+          else MotoStore)() as store, CourtPlatform() as chain:
         bank, office = Bank(chain, store), Office(chain, check)
         office.operators()
         if not chain.postgres:
             (chain.folder / "journal").mkdir()
-            set_rows(bank.config, backup_keys=f'["{make_key(chain, "safe")}"]',
+            set_rows(bank.config, backup_keys=f'["{make_backup_key(chain, "safe")}"]',
                      journal_folder=chain.folder / "journal")
         chain.start_all()
         chain.submit(chain.batch(loans=1)[0])

@@ -12,10 +12,10 @@ import subprocess
 import threading
 import time
 
-from support.bank.case_commands import Desk, check_drafts
+from support.bank.case_commands import CaseCommands, draft_and_check_suits
 from support.consortium import PROGRAM, Checks, Consortium, run
 from support.large import contract, post_item
-from support.object_stores import Gateway, Seaweed, error, set_rows
+from support.object_stores import FaultyS3Proxy, SeaweedStore, s3_error_response, set_rows
 from support.waiting import until
 
 CALLERS, KILLS = 6, 40 if os.environ.get("GUZHENG_SOAK") else 6
@@ -100,23 +100,23 @@ def move_with_kills(config, verb):
 
 
 def draft_through_a_fault(store):
-    gateway = Gateway(store)
+    gateway = FaultyS3Proxy(store)
     with Consortium() as chain:
-        desk = Desk(chain)
+        desk = CaseCommands(chain)
         set_rows(desk.config, **gateway.rows)
         desk.set_up()
         gateway.meddle = lambda p: (p.command == "GET" and not p.path.endswith("/owner")
-                                    and error(503, "SlowDown"))
+                                    and s3_error_response(503, "SlowDown"))
         status, answer = desk.ask("yu", "draft", "--all")
         check("without its originals no suit is drafted, and the officer is told why", status != 0
               and "对象存储" in str(answer) and not desk.ask("feng", "list")[1]["suits"], answer)
         check("and not that it waits for the courts", "waits" not in str(answer), answer)
-        gateway.mend()
-        check_drafts(desk, check)
+        gateway.stop_failures()
+        draft_and_check_suits(desk, check)
 
 
 def main():
-    with Seaweed() as store, Consortium() as chain:
+    with SeaweedStore() as store, Consortium() as chain:
         config = chain.chain / "bank/config.yaml"
         set_rows(config, **store.rows)
         chain.start_all()

@@ -4,9 +4,9 @@ reviewer of an older platform, and stops by itself after the upgrade."""
 import json
 import urllib.request
 
-from support.bank.case_commands import PASSWORDS, Desk, run_with_input
+from support.bank.case_commands import PASSWORDS, CaseCommands, run_with_stdin
 from support.consortium import Checks, Consortium, free_ports, run
-from support.court.courts import Courts
+from support.court.court_services import CourtServices
 from support.page_client import PageClient
 from support.robots.faulty_proxy import FaultyProxy
 from support.waiting import is_listening, until
@@ -22,9 +22,9 @@ class Gateway(FaultyProxy):
         self.rules = None
         super().__init__(free_ports(1), to_port)
 
-    def pass_on(self, asked, port):
+    def forward_with_fault(self, asked, port):
         if asked.path != "/v1/policy":
-            super().pass_on(asked, port)
+            super().forward_with_fault(asked, port)
             return
         content = json.dumps(self.rules).encode()
         asked.send_response(200)
@@ -43,7 +43,7 @@ def oldest_of(rules):
 
 def main():
     with Consortium() as chain, Gateway(chain.base_port + 5) as gateway:
-        courts, desk = Courts(chain, 0), Desk(chain)
+        courts, desk = CourtServices(chain, 0), CaseCommands(chain)
         desk.branch = "云汀分行"
         platform = f"http://127.0.0.1:{chain.base_port + 5}"
         desk.config.write_text(desk.config.read_text().replace(
@@ -71,7 +71,7 @@ def main():
         check("the operator is warned", "code=court_outdated"
               in run("status", "--socket", chain.socket).stdout, chain.status())
         check("and the reviewer, on the page", WARNING in warnings()[0], warnings())
-        shown = run_with_input(PASSWORDS["feng"], "case", "show", reference, "--user", "feng",
+        shown = run_with_stdin(PASSWORDS["feng"], "case", "show", reference, "--user", "feng",
                                "--socket", chain.socket).stdout
         check("and on the command line", WARNING in shown, shown)
 

@@ -16,12 +16,12 @@ from pathlib import Path
 
 from support.consortium import PROGRAM, ROOT, SKIPPED, Checks
 from support.install import debian_hosts
-from support.install.manual import WITNESSED, read_manual, read_pages
-from support.install.manual_reader import (
-    HOME, PASSWORD, PATIENCE_S, PUSH_HOST, SITES, CoreBankingSystem, Installer, Reader,
-    packaged_pages)
+from support.install.manual_runner import (
+    HOME, PASSWORD, PATIENCE_S, PUSH_HOST, SITES, ManualRunner, MockCoreBankingSystem,
+    SimulatedOperator, extract_packaged_manuals)
+from support.install.manual_steps import WITNESSED, read_manual_steps, read_markdown_pages
 from support.install.new_consortium import CASE_KEY
-from support.install.two_releases import Releases, output_of
+from support.install.two_releases import SignedReleases, command_output
 
 BUILD = Path(PROGRAM).resolve().parent
 NET = "10.1.0"
@@ -43,7 +43,7 @@ if os.fork() == 0:
 """
 
 
-class Person(Installer):
+class Person(SimulatedOperator):
     """What the page asks for in words."""
 
     def __init__(self, network, releases, work):
@@ -56,25 +56,26 @@ class Person(Installer):
     def get_machine(self, name):
         far = {"/mnt/guzheng-journal": self.work / f"far-{name}"} if name in SITES.values() else {}
         self.hosts[name] = self.network.add(name, ADDRESSES[name], far)
-        self.carry(self.releases.first, name, "/opt/guzheng-release", "root")
+        self.copy_to_host(self.releases.first, name, "/opt/guzheng-release", "root")
 
     def start_case_system(self):
         """The sandbox stands for the courts' own, on the court's loopback."""
         (self.work / "case-system.key").write_text(CASE_KEY + "\n")
-        self.carry(self.work / "case-system.key", "court", f"{HOME}/case-system.key")
-        output_of(ROOT / "tools/demo/make-batch.py", "--now", int(time.time()), "--loans", 1,
-                  self.work / "batch")
-        self.carry(self.work / "batch", "court", "/opt/batch", "root")
+        self.copy_to_host(self.work / "case-system.key", "court", f"{HOME}/case-system.key")
+        command_output(ROOT / "tools/demo/make-batch.py", "--now", int(time.time()), "--loans", 1,
+                       self.work / "batch")
+        self.copy_to_host(self.work / "batch", "court", "/opt/batch", "root")
         self.hosts["court"].run("setsid -f python3 /usr/share/guzheng/sandbox/run.py --port 8800 "
                                 "--layout 2 --data /opt/batch >/var/log/cases.log 2>&1 </dev/null")
 
     def send_descriptions(self):
         for host, name in COURTS.items():
-            self.carry(self.home(host, f"witness/{name}.json"), "bank", f"{HOME}/{name}.json")
+            self.copy_to_host(self.path_in_home(host, f"witness/{name}.json"), "bank",
+                              f"{HOME}/{name}.json")
 
     def share(self, folder):
         for host in COURTS:
-            self.carry(self.home("bank", folder), host, f"{HOME}/{folder}")
+            self.copy_to_host(self.path_in_home("bank", folder), host, f"{HOME}/{folder}")
 
     def prepare_gateways(self):
         for name, host in self.hosts.items():
@@ -82,13 +83,13 @@ class Person(Installer):
                 config.write_text(config.read_text().replace("clock_check: kernel",
                                                              "clock_check: peers"))
             if name in SITES.values():
-                self.put_certificates(name)
+                self.install_tls_files(name)
 
     def take_examples(self):
         """The mapping of repayments stays the one that init-mapping drafted."""
-        for example in self.home("bank", "bank/example-mappings").glob("*.yaml"):
+        for example in self.path_in_home("bank", "bank/example-mappings").glob("*.yaml"):
             if example.name != "demo-repayment.yaml":
-                self.carry(example, "bank", f"{HOME}/bank/mappings/{example.name}")
+                self.copy_to_host(example, "bank", f"{HOME}/bank/mappings/{example.name}")
 
     def take_keys(self):
         for name, host in self.hosts.items():
@@ -96,42 +97,43 @@ class Person(Installer):
 
     def bring_keys(self, name, *keys):
         for key in keys:
-            self.carry(self.work / f"keys-{name}/{key}.pem", name, f"/dev/shm/keys/{key}.pem")
+            self.copy_to_host(self.work / f"keys-{name}/{key}.pem", name,
+                              f"/dev/shm/keys/{key}.pem")
         self.hosts[name].run("chown guzheng: /dev/shm/keys")
 
     def open_chat(self):
         """It takes every message; a gateway on the bank's own machine needs no TLS."""
         (self.work / "chat.py").write_text(CHAT)
-        self.carry(self.work / "chat.py", "bank", "/opt/chat.py", "root")
+        self.copy_to_host(self.work / "chat.py", "bank", "/opt/chat.py", "root")
         self.hosts["bank"].run("python3 /opt/chat.py >/var/log/chat.log 2>&1 </dev/null")
 
 
 def reach_case_number(reader, person):
     person.start_case_system()
-    reader.go_on("init-chain --witnessed")
+    reader.run_steps("init-chain --witnessed")
     person.send_descriptions()
-    reader.go_on("--join")
+    reader.run_steps("--join")
     person.share("shared")
-    reader.go_on("配置网关")
+    reader.run_steps("配置网关")
     person.prepare_gateways()
-    reader.go_on("init-mapping")
-    person.bring_samples()
-    reader.go_on("启动服务")
+    reader.run_steps("init-mapping")
+    person.copy_sample_exports_to_bank()
+    reader.run_steps("启动服务")
     person.take_examples()
-    person.fill_in_suits(person.home("bank", "bank/suits.json"))
-    reader.go_on("rm -r /dev/shm/keys")
+    person.fill_in_suit_settings(person.path_in_home("bank", "bank/suits.json"))
+    reader.run_steps("rm -r /dev/shm/keys")
     person.take_keys()
-    reader.go_on("past/")
-    person.bring_loans()
-    reader.go_on("处理告警")
+    reader.run_steps("past/")
+    person.copy_loans_to_bank()
+    reader.run_steps("处理告警")
 
 
 def replace_host(reader, person, name):
-    person.hosts[name].lose()
+    person.hosts[name].destroy()
     person.get_machine(name)
     for step in reader.installing:
-        reader.play(step, [name])
-    person.put_certificates(name)
+        reader.run_step(step, [name])
+    person.install_tls_files(name)
     person.bring_keys(name, "backup", "keeper1")
 
 
@@ -139,12 +141,13 @@ def restore_court(reader, person):
     kept = person.work / "witness-backups"
     shutil.copytree(person.hosts["court"].path("/var/backups/guzheng"), kept)
     replace_host(reader, person, "court")
-    person.carry(kept, "court", "/var/backups/guzheng")
-    reader.go_on("更换主密钥")
+    person.copy_to_host(kept, "court", "/var/backups/guzheng")
+    reader.run_steps("更换主密钥")
 
 
 def restore_bank(reader, person, core, check):
-    pushers = [threading.Thread(target=core.push_until_cut, daemon=True) for _ in range(PUSHERS)]
+    pushers = [threading.Thread(target=core.push_until_disconnected, daemon=True)
+               for _ in range(PUSHERS)]
     for pusher in pushers:
         pusher.start()
     while len(core.acknowledged) < PUSHED_BEFORE_LOSS and all(p.is_alive() for p in pushers):
@@ -153,14 +156,14 @@ def restore_bank(reader, person, core, check):
     begun = time.monotonic()
     replace_host(reader, person, "bank")
     person.open_chat()
-    reader.go_on("guzheng reconcile")
+    reader.run_steps("guzheng reconcile")
     for pusher in pushers:
         pusher.join()
     count = len(core.acknowledged)
-    core.push_some(1)
+    core.push_repayments(1)
     minutes = (time.monotonic() - begun) / 60
     check(f"it records again {minutes:.1f} minutes after the loss", minutes < RESTORE_MINUTES_MAX)
-    reader.go_on("--folder witness")
+    reader.run_steps("--folder witness")
     check_records(core, check, f"all {count} acknowledged records are there again")
     said = person.hosts["bank"].run("guzheng case status --user yu", "guzheng", PASSWORD + "\n")
     check("and so are the account and the suit", "民初" in said.stdout, said)
@@ -168,7 +171,7 @@ def restore_bank(reader, person, core, check):
 
 def check_records(core, check, what):
     end = time.monotonic() + PATIENCE_S
-    while (lost := core.missing()) and time.monotonic() < end:
+    while (lost := core.missing_records()) and time.monotonic() < end:
         time.sleep(1)
     check(what, not lost, (len(lost), lost[:3]))
 
@@ -186,42 +189,42 @@ def check_certificates(person, core, check):
 
 
 def change_keys_and_versions(reader, person, core, check):
-    reader.go_on("systemctl stop guzheng-witness")
+    reader.run_steps("systemctl stop guzheng-witness")
     person.share("shared2")
-    reader.go_on("升级")
-    core.push_some(10)
+    reader.run_steps("升级")
+    core.push_repayments(10)
     check_records(core, check, "under new keys old and new records are cosigned")
     check_certificates(person, core, check)
-    reader.go_on("apt-get update")
+    reader.run_steps("apt-get update")
     for name in ADDRESSES:
-        person.carry(person.releases.second, name, "/opt/guzheng-release", "root")
-    reader.go_on("回退")
-    since_upgrade = core.push_some(10)
+        person.copy_to_host(person.releases.second, name, "/opt/guzheng-release", "root")
+    reader.run_steps("回退")
+    since_upgrade = core.push_repayments(10)
     check_records(core, check, "the newer version has every record")
-    reader.go_on("bank.newer")
+    reader.run_steps("bank.newer")
     person.bring_keys("bank", "backup")
-    reader.go_on()
+    reader.run_steps()
     link = core.connect()
     for number in since_upgrade:
-        core.push(link, number)
+        core.push_repayment(link, number)
     check_records(core, check, "the older version has them too, with those that were sent again")
     check_certificates(person, core, check)
 
 
 def play_manual(network, releases, work):
     check, person = Checks(), Person(network, releases, work)
-    pages = packaged_pages(releases, work)
-    reader = Reader(person, read_manual(pages, WITNESSED), check)
-    core, begun = CoreBankingSystem(person.tls, ADDRESSES["bank"]), time.monotonic()
-    reader.go_on("初始化")
+    pages = extract_packaged_manuals(releases, work)
+    reader = ManualRunner(person, read_manual_steps(pages, WITNESSED), check)
+    core, begun = MockCoreBankingSystem(person.tls, ADDRESSES["bank"]), time.monotonic()
+    reader.run_steps("初始化")
     check("the pages are the installed ones",
-          read_pages(person.hosts["bank"].path("/usr/share/doc/guzheng/ops")) == pages)
+          read_markdown_pages(person.hosts["bank"].path("/usr/share/doc/guzheng/ops")) == pages)
     reach_case_number(reader, person)
     print(f"     from empty hosts to the case number: {time.monotonic() - begun:.0f} s")
-    reader.go_on("try-message")
+    reader.run_steps("try-message")
     person.open_chat()
     person.hosts["bank"].run("umask 077; echo http://127.0.0.1:8900/send >bank/chat.url", "guzheng")
-    reader.go_on("恢复银行主机")
+    reader.run_steps("恢复银行主机")
     restore_bank(reader, person, core, check)
     restore_court(reader, person)
     change_keys_and_versions(reader, person, core, check)
@@ -229,14 +232,14 @@ def play_manual(network, releases, work):
 
 
 def main():
-    if reason := debian_hosts.unavailable_reason():
+    if reason := debian_hosts.why_hosts_cannot_run():
         print("skipped:", reason)
         sys.exit(SKIPPED)
     with tempfile.TemporaryDirectory(prefix="guzheng-operate-") as work:
-        releases = Releases(BUILD, Path(work))
-        image = debian_hosts.make_image(BUILD, releases.depends)
+        releases = SignedReleases(BUILD, Path(work))
+        image = debian_hosts.build_debian_image(BUILD, releases.depends)
         names = {site: ADDRESSES[host] for site, host in SITES.items()}
-        with debian_hosts.Network(image, NET, names) as network:
+        with debian_hosts.HostNetwork(image, NET, names) as network:
             play_manual(network, releases, Path(work))
 
 

@@ -7,13 +7,13 @@ from decimal import Decimal
 from types import SimpleNamespace
 
 from support import schemas
-from support.case_news import tell
+from support.case_system_events import report_case_event
 from support.consortium import Checks, Consortium
-from support.court.courts import file_all, filings
-from support.court.decisions import pdf_of, prefilled_values
-from support.loans.scripted_loan import CourtStaff
-from support.party import Visitor
-from support.suits.settlements import Loan, SettlementSetup
+from support.court.court_services import file_and_accept_suits, filing_statuses
+from support.court.judgment_files import make_court_pdf, prefilled_values
+from support.defendant_portal import DefendantClient
+from support.loans.scripted_loan import CourtStaffClient
+from support.suits.settlements import LoanToSettle, SettlementSetup
 from support.waiting import until
 
 check = Checks()
@@ -59,7 +59,7 @@ class Suit:
 
     def visitor(self, place):
         code = self.clerk.ask(f"{self.case}/defendants/{place}", {"act": "hand_out"})["code"]
-        visitor = Visitor(self.w.court_port + 1)
+        visitor = DefendantClient(self.w.court_port + 1)
         rows = [row for row in self.w.parties if row["合同编号"] == self.loan.contract]
         row = rows[self.places.index(place)]
         number = row["统一社会信用代码"] or row["证件号码"]
@@ -78,7 +78,7 @@ class Suit:
                            {**prefilled_values(act), **act["with"], "act": act["key"], **typed})
 
     def sent_file(self):
-        entry = [e for e in filings(self.w.desk)[self.loan.suit]["docket"]
+        entry = [e for e in filing_statuses(self.w.desk)[self.loan.suit]["docket"]
                  if e["code"] == "operative"][-1]
         path = f"filings/ccb.sd/{self.loan.suit}/files/{entry['files'][0]['sm3']}"
         return json.loads(self.judge.ask(path))
@@ -86,9 +86,10 @@ class Suit:
 
 def confirm_judgment(s):
     """Returns the answers that the paper bears out."""
-    s.w.refuses("no operative part before a decision", s.judge.send(s.form), 409, "尚无判决书")
+    s.w.check_refused("no operative part before a decision", s.judge.send(s.form), 409,
+                      "尚无判决书")
     with suppress(ConnectionError):  # Courts makes the case system drop some of its answers.
-        tell(s.w.courts.case_port, s.number, "裁判", kind="民事判决书")
+        report_case_event(s.w.courts.case_port, s.number, "裁判", kind="民事判决书")
     until(s.is_listed)
     form = s.judge.ask(s.form)
     answers = {**prefilled_values(form),
@@ -96,23 +97,25 @@ def confirm_judgment(s):
     check("the claim fills in the form, and no guarantor is preselected",
           prefilled_values(form)[f"liable.{s.places[0]}"] == "还款" and len(s.places) == 2
           and f"liable.{s.places[1]}" not in prefilled_values(form), form)
-    s.w.refuses("a clerk confirms nothing", s.clerk.send(s.form, answers), 403, "")
-    s.w.refuses("without a PDF the judge gives a reason", s.judge.send(s.form, answers), 400,
-                "“未与文书核对一致的理由”未填写")
+    s.w.check_refused("a clerk confirms nothing", s.clerk.send(s.form, answers), 403, "")
+    s.w.check_refused("without a PDF the judge gives a reason", s.judge.send(s.form, answers), 400,
+                      "“未与文书核对一致的理由”未填写")
     principal = f"{Decimal(answers['principal']):,}"
-    s.enter("decision", result="judgment", pdf=pdf_of(
+    s.enter("decision", result="judgment", pdf=make_court_pdf(
         ["本院认为，原告的请求成立。判决如下：", f"一、被告偿还本金{principal[:-4]}"],
         [f"{principal[-4:]}元，" + "".join(f"{answers[key]}元，" for key in SUMS[1:]),
          f"计至{in_chinese(answers['counted_until'])}，此后按{answers['rate']}计算。"]))
-    s.w.refuses("an outdated version is refused",
-                s.judge.send(s.form, {**answers, "version": form["version"]}), 409, "已有变更")
+    s.w.check_refused("an outdated version is refused",
+                      s.judge.send(s.form, {**answers, "version": form["version"]}), 409,
+                      "已有变更")
     check("the figures are found across a page break with a watermark",
           s.judge.ask(s.form)["comparison"]["is_matching"], s.judge.ask(s.form)["comparison"])
     wrong = s.judge.send(s.form, {**answers, "penalty": "x", "rate": "36%"})
     check("each wrong field is named", wrong[0] == 400 and "“罚息”" in wrong[1]["detail"]
           and "“另定利率”" in wrong[1]["detail"], wrong)
-    s.w.refuses("a figure that the paper lacks is named",
-                s.judge.send(s.form, {**answers, "costs": "12.34"}), 400, "“律师费等费用”12.34元")
+    s.w.check_refused("a figure that the paper lacks is named",
+                      s.judge.send(s.form, {**answers, "costs": "12.34"}), 400,
+                      "“律师费等费用”12.34元")
     done = s.judge.ask(s.form, answers)
     check("the confirmed case leaves 待处理", done["is_compared"] and not s.is_listed(), done)
     return answers
@@ -124,7 +127,7 @@ def check_bank(s, answers):
     check("the file is as the filing API describes it", not faults_of(sent), faults_of(sent))
     debt = s.w.officer.ask(f"suits/{s.loan.suit}/judged")["debt"]
     check("the bank counts nothing by itself", "owed" not in debt and not debt["is_entered"], debt)
-    task = until(lambda: s.loan.todos().get("part_due"))
+    task = until(lambda: s.loan.officer_todos().get("part_due"))
     paper = until(lambda: s.stage().get("paper")).removeprefix("/api/")
     check("the task opens the form, beside the pages of the PDF",
           "enter=judgment" in json.dumps(task)
@@ -135,19 +138,20 @@ def check_bank(s, answers):
     check("one click enters it, without the fee that goes to the court",
           debt["given"]["principal"] == sent["principal"] and debt["given"]["fee"] == "0.00"
           and [one["part"] for one in debt["liable"]] == ["debtor", "none"], debt)
-    until(lambda: "part_due" not in s.loan.todos())
+    until(lambda: "part_due" not in s.loan.officer_todos())
     changed = {**answers, "costs": "12.34", "uncompared_reason": "见补正裁定"}
-    s.w.refuses("a replacement needs a reason", s.judge.send(s.form, changed), 400, "更正理由")
+    s.w.check_refused("a replacement needs a reason", s.judge.send(s.form, changed), 400,
+                      "更正理由")
     s.judge.ask(s.form, {**changed, "reason": "补正裁定"})
-    until(lambda: "part_due" in s.loan.todos())
+    until(lambda: "part_due" in s.loan.officer_todos())
     s.accept(s.offered("法院判项有变更")["acts"][0], costs="0")
-    review = until(lambda: [d for d in s.w.reviewer.todos() if d["code"] == "part_review"])
+    review = until(lambda: [d for d in s.w.reviewer.todo_items() if d["code"] == "part_review"])
     check("a replacement reopens the task, and a remaining difference goes to the reviewer",
           "法院为 12.34 元" in str(review) and s.sent_file()["compared"] is False, review)
     asks = s.w.reviewer.ask(f"suits/{s.loan.suit}/days")["asks"]
     verify = next(act for ask in asks for act in ask["acts"] if act["key"] == "verify")
     s.w.reviewer.ask(f"suits/{s.loan.suit}/days", {**verify["with"], "act": "verify"})
-    until(lambda: all(d["code"] != "part_review" for d in s.w.reviewer.todos()))
+    until(lambda: all(d["code"] != "part_review" for d in s.w.reviewer.todo_items()))
 
 
 def check_defendants(s):
@@ -159,16 +163,16 @@ def check_defendants(s):
           [one["part"] for one in judgment["operative"]["liable"]] == ["debtor"] and judgment["sm3"]
           and "reason" not in judgment["operative"] and "judgment" not in guarantor(), judgment)
     s.enter("decision_served", party=s.places[1])
-    s.enter("effective", on=s.w.day(0), text="各方放弃上诉")
+    s.enter("effective", on=s.w.date_in_days(0), text="各方放弃上诉")
     check("the days of the operative part give the last day, and a freed defendant has none",
-          borrower()["judgment"]["pay_by"] == s.page()["decision"]["pay_until"] >= s.w.day(10)
-          and "pay_by" not in guarantor()["judgment"]
+          borrower()["judgment"]["pay_by"] == s.page()["decision"]["pay_until"] >= s.w.date_in_days(
+              10) and "pay_by" not in guarantor()["judgment"]
           and all(day["code"] != "perform" for day in guarantor()["last_days"]), guarantor())
     s.strike("operative")
     check("striking the replacement brings the first one back",
           s.page()["operative"]["confirmed"]["is_compared"], s.page()["operative"])
     s.strike("decision")
-    s.enter("decision", result="judgment", pdf=pdf_of(["判决如下：驳回原告的诉讼请求。"]))
+    s.enter("decision", result="judgment", pdf=make_court_pdf(["判决如下：驳回原告的诉讼请求。"]))
     check("a struck decision takes its operative part along", s.is_listed()
           and "operative" not in borrower()["judgment"]
           and not s.judge.ask(s.form)["is_replacing"], s.page()["docket"])
@@ -177,12 +181,12 @@ def check_defendants(s):
 def check_settlement(s):
     w, borrower = s.w, s.visitor(s.places[0])
     s.loan.pay("70.00")
-    s.loan.act(s.loan.phone, "propose", **s.loan.plan())
+    s.loan.act(s.loan.phone, "propose", **s.loan.instalment_plan())
     plan = s.loan.act(w.reviewer, "agree")["agreed"]["plan"]["instalments"]
     s.loan.pay("30.00")
     plan[0]["amount"] = str(Decimal(plan[0]["amount"]) - 30)
     lines = "\n".join(f"{one['on']} {one['amount']}" for one in plan)
-    s.enter("decision", result="mediation", pdf=pdf_of([]))
+    s.enter("decision", result="mediation", pdf=make_court_pdf([]))
     for party in s.page()["parties"]:
         s.enter("decision_served", party=party["place"])
     s.enter("effective")
@@ -191,7 +195,8 @@ def check_settlement(s):
     planned = prefilled_values(s.offered("判项待登记")["acts"][0])
     total = sum(Decimal(one["amount"]) for one in plan)
     check("of two payments on the offer's day, the one after it lowers the first instalment",
-          (planned["instalments"], planned["counted_until"]) == (lines, w.day(0)), (planned, lines))
+          (planned["instalments"], planned["counted_until"]) == (lines, w.date_in_days(0)),
+          (planned, lines))
     check("the bank's form has the plan, no further interest, and no guarantor",
           planned["runs"] == "不再计息"
           and sum(Decimal(planned[key]) for key in SUMS) == total
@@ -218,12 +223,12 @@ def main():
     with Consortium() as chain:
         port = chain.base_port + 5
         w = SettlementSetup(chain, check, SimpleNamespace(court_port=port, port=port))
-        loans, suits = [Loan(w, place) for place in range(2)], []
-        statuses = file_all(w.desk, w.courts, [loan.suit for loan in loans])
+        loans, suits = [LoanToSettle(w, place) for place in range(2)], []
+        statuses = file_and_accept_suits(w.desk, w.courts, [loan.suit for loan in loans])
         for number, loan in enumerate(loans):
             status = statuses[loan.suit]
-            staff = [CourtStaff(w.court_port, w.platform, f"{role}{number}", role, status["court"])
-                     for role in ("clerk", "judge")]
+            staff = [CourtStaffClient(w.court_port, w.platform, f"{role}{number}", role,
+                                      status["court"]) for role in ("clerk", "judge")]
             for person in staff:
                 person.sign_in()
             suits.append(Suit(w, loan, status, staff))

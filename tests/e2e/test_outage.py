@@ -7,14 +7,15 @@ import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
 
-from support.bank.filing_bank import Filer
+from support.bank.filing_bank import FilingBank
 from support.consortium import PROGRAM, Checks, Consortium, run
 from support.destruction import Office, order, records_by_matter, start_later
 from support.evidence_client import repayment
 from support.inbox import configure as configure_inbox, counts
 from support.page_client import PageClient
-from support.recovery.outage_load import Callers, OutageSetup, ask, check_filed, check_pushed
-from support.services.message_sinks import ChatSink, write_secret
+from support.recovery.database_outage import (
+    DatabaseOutageSetup, RetryingClients, check_no_filing_lost, check_no_record_lost, http_request)
+from support.services.message_sinks import MockChatServer, write_secret_file
 from support.waiting import until
 
 from postgres import throw_away
@@ -25,10 +26,10 @@ REPAYMENTS = "SELECT count(*) FROM business.record WHERE kind = 'loan.repayment'
 
 def check_refusals(chain, words):
     for door, (status, headers, body) in {
-            "push API": ask(chain.api_port, "/v1/evidence", repayment("REFUSED")),
-            "court API": chain.filer().get("/v1/filings"),
-            "sign-in": PageClient(chain.ports["bank"]).exchange("POST", "session",
-                                                                b'{"user": "ren"}')}.items():
+            "push API": http_request(chain.api_port, "/v1/evidence", repayment("REFUSED")),
+            "court API": chain.filing_client().get("/v1/filings"),
+            "sign-in": PageClient(chain.ports["bank"]).send_request("POST", "session",
+                                                                    b'{"user": "ren"}')}.items():
         check(f"the {door} says 503, why, and when to come again",
               status == 503 and headers["Retry-After"] and words in body["detail"], body)
 
@@ -36,13 +37,15 @@ def check_refusals(chain, words):
 def check_kill(chain, server, chat):
     said = run("status", "--socket", chain.socket).stdout
     check("status names the primary", "PostgreSQL，主库 @guzheng" in said, said)
-    pushers, filers = Callers(chain.push, 4, 0.01), Callers(chain.file, 1, 0.05)
-    assert pushers.go_on(30) and filers.go_on(3)
+    pushers, filers = RetryingClients(chain.push_repayment, 4,
+                                      0.01), RetryingClients(chain.file_suit, 1, 0.05)
+    assert pushers.wait_for_acknowledgements(30) and filers.wait_for_acknowledgements(3)
     server.kill()
-    check("both raise the alarm", until(lambda: chain.count_alarmed("database_away") == 2),
-          chain.metrics())
+    check("both raise the alarm",
+          until(lambda: chain.count_services_with_alarm("database_away") == 2),
+          chain.fetch_metrics())
     check("and measure it", all("\nguzheng_database_outage_seconds " in text and
-                                "outage_seconds 0\n" not in text for text in chain.metrics()))
+                                "outage_seconds 0\n" not in text for text in chain.fetch_metrics()))
     check("a message goes out", until(lambda: any("database_away" in t for t in chat.texts)))
     status = run("status", "--socket", chain.socket)
     check("status says it", status.returncode == 1 and "无法连接，已持续" in status.stdout, status)
@@ -51,12 +54,14 @@ def check_kill(chain, server, chat):
     check("pages are told to wait", {a[1].get("code") for a in answers} == {"database_outage"},
           answers)
     server.start()
-    check("intake and filing go on", pushers.go_on() and filers.go_on(3))
-    check("people are still signed in", chain.pages_answer())
-    check_pushed(check, chain, pushers)
+    check("intake and filing go on",
+          pushers.wait_for_acknowledgements() and filers.wait_for_acknowledgements(3))
+    check("people are still signed in", chain.are_staff_sessions_alive())
+    check_no_record_lost(check, chain, pushers)
     check("none twice", int(server.sql(REPAYMENTS, "bank")) == len(pushers.acknowledged))
-    check_filed(check, chain, filers)
-    check("the alarm ends by itself", until(lambda: chain.count_alarmed("database_away") == 0))
+    check_no_filing_lost(check, chain, filers)
+    check("the alarm ends by itself",
+          until(lambda: chain.count_services_with_alarm("database_away") == 0))
     lines = [line for name in chain.configs
              for line in (chain.folder / f"{name}.log").read_text().splitlines()
              if " warning " in line]
@@ -79,7 +84,7 @@ def check_cut_read(chain, server, table, words):
     check(f"a page that was reading {table} is told to wait",
           answer.result()[1].get("code") == "database_outage", answer.result())
     server.start()
-    check("and is still signed in afterwards", until(chain.pages_answer))
+    check("and is still signed in afterwards", until(chain.are_staff_sessions_alive))
 
 
 def cut(server, event, begin, when="true"):
@@ -113,9 +118,9 @@ def check_cut_files(chain, server, inbox, done):
           and counts(done / f"{name}.result.csv")["accepted"] == 1)
     check("and its first reading is broken off", until(lambda: states() == ["6", "3"]), states())
 
-    upload = ren.exchange("POST", "intake/uploads", b"{}").body["upload"]
-    ren.exchange("POST", f"intake/files?upload={upload}&part=rows&number=1", rows_of("PAGE"),
-                 "application/octet-stream")
+    upload = ren.send_request("POST", "intake/uploads", b"{}").body["upload"]
+    ren.send_request("POST", f"intake/files?upload={upload}&part=rows&number=1", rows_of("PAGE"),
+                     "application/octet-stream")
     cut(server, reading, lambda: ren.ask(
         "intake/batches", {"upload": upload, "batches": [{"number": 1, "name": name}]}))
     check("a file of a page is read again", until(lambda: states()[2:] == ["3"]), states())
@@ -133,18 +138,21 @@ def check_no_standby(chain, server):
         server.sql(f"ALTER SYSTEM SET synchronous_standby_names = '{name}';"
                    "SELECT pg_reload_conf()")
 
-    pushers, filers = Callers(chain.push, 2, 0.05), Callers(chain.file, 1, 0.1)
+    pushers, filers = RetryingClients(chain.push_repayment, 2,
+                                      0.05), RetryingClients(chain.file_suit, 1, 0.1)
     require_standby("nobody")
     check("commits that wait raise the alarm",
-          until(lambda: chain.count_alarmed("database_waits") == 2))
+          until(lambda: chain.count_services_with_alarm("database_waits") == 2))
     check_refusals(chain, "等待备库")
-    check("pages and status still read", chain.pages_answer() and chain.status()["records"])
+    check("pages and status still read",
+          chain.are_staff_sessions_alive() and chain.status()["records"])
     listed = run("account", "list", "--config", chain.configs["bank"])
     check("a command does not open it", listed.returncode and "备库" in listed.stderr, listed)
     require_standby("")
-    check("it ends by itself", until(lambda: chain.count_alarmed("database_waits") == 0))
-    check_pushed(check, chain, pushers)
-    check_filed(check, chain, filers)
+    check("it ends by itself",
+          until(lambda: chain.count_services_with_alarm("database_waits") == 0))
+    check_no_record_lost(check, chain, pushers)
+    check_no_filing_lost(check, chain, filers)
 
 
 def check_start(chain, server):
@@ -170,30 +178,31 @@ def check_set_back(chain, server):
     server.stop()
     older = shutil.copytree(server.data, server.folder / "older")
     server.start()
-    assert until(lambda: chain.push("LOST")[1]) and until(lambda: chain.file("LOST")[1])
+    assert until(lambda: chain.push_repayment("LOST")[1]) and until(
+        lambda: chain.file_suit("LOST")[1])
     server.stop()
     shutil.rmtree(server.data)
     older.rename(server.data)
     server.start()
     check("a server that lacks a commit takes no other", until(
-        lambda: chain.push("NEXT")[1] or chain.file("NEXT")[1]
-        or chain.count_alarmed("database_set_back") == 2) is True)
+        lambda: chain.push_repayment("NEXT")[1] or chain.file_suit("NEXT")[1]
+        or chain.count_services_with_alarm("database_set_back") == 2) is True)
     check_refusals(chain, "缺少已确认的内容")
 
 
 def check_cut_filing():
     """The court drops the request, so that only the bank's own question can bring it on."""
     with throw_away() as server, Consortium() as chain:
-        desk = Filer(chain)
+        desk = FilingBank(chain)
         with open(desk.config, "a", encoding="utf-8") as config:
             config.write(f"database_url: {server.create_database('bank')}\n")
         desk.set_up()
-        reference = desk.approved()[0]
-        desk.court.manners = ["drop_request"]
+        reference = desk.draft_and_approve_all()[0]
+        desk.court.faults = ["drop_request"]
         cut(server, "UPDATE ON business.filing", lambda: desk.ask("yu", "file", reference),
             "OLD.due_s = 0 AND NEW.due_s > 0")
         assert desk.court.requests
-        filing = desk.wait_state(reference, "filed")
+        filing = desk.wait_for_filing_state(reference, "filed")
         check("a filing whose answer could not be stored is filed, once",
               filing["state"] == "filed" and len(desk.court.lines[reference]) == 1, filing)
         desk.court.close()
@@ -225,9 +234,9 @@ def check_cut_destruction():
 
 def main():
     has_cuts = sys.argv[1:] == ["cuts"]
-    with throw_away({"fsync": "off"}) as server, OutageSetup() as chain:
-        chat, folders = ChatSink(), configure_inbox(chain)
-        write_secret(chain.folder / "chat", chat.url("wecom"))
+    with throw_away({"fsync": "off"}) as server, DatabaseOutageSetup() as chain:
+        chat, folders = MockChatServer(), configure_inbox(chain)
+        write_secret_file(chain.folder / "chat", chat.url("wecom"))
         chain.configure("bank", f"chat_url_file: {chain.folder}/chat\nremind_every: 200ms\n"
                                 "pages_url: https://suits.example/\n")
         for name in chain.configs:
@@ -240,7 +249,8 @@ def main():
             check_kill(chain, server, chat)
             check_cut_read(chain, server, "session", "is_replaced")
             check_cut_read(chain, server, "staff_event", "LIMIT 20")
-        check("nothing else has complained", not chain.other_complaints(), chain.other_complaints())
+        check("nothing else has complained", not chain.non_database_log_errors(),
+              chain.non_database_log_errors())
         if has_cuts:
             check_start(chain, server)
             check_set_back(chain, server)

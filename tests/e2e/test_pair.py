@@ -18,15 +18,16 @@ import psycopg2
 
 from support.cluster import Cluster
 from support.consortium import Checks, free_ports, run
-from support.court.court_client import BASE, COURT, PDF, Filer, suit
+from support.court.court_client import BASE, COURT, PDF, FilingClient, build_filing
 from support.evidence_client import Api, repayment, wait_published
-from support.loans.scripted_loan import CourtStaff, Staff
+from support.loans.scripted_loan import CourtStaffClient, StaffClient
 from support.local_socket import read_status
-from support.named import PASSWORD, Named
-from support.object_stores import Moto, set_rows
+from support.named_accounts import PASSWORD, NamedAccounts
+from support.object_stores import MotoStore, set_rows
 from support.page_client import PageClient
-from support.recovery.standby_pairs import DoomedLoan, Pair, must_run, push
-from support.services.message_sinks import ChatSink, write_secret
+from support.recovery.standby_pairs import (
+    ActiveStandbyPair, LoanPastRetention, must_run_guzheng, push_record)
+from support.services.message_sinks import MockChatServer, write_secret_file
 from support.waiting import is_listening, until
 
 from postgres import Postgres
@@ -51,8 +52,8 @@ def takeovers(machine):
 
 
 def check_standby_answers(b):
-    until(lambda: b.metrics()["standby_ready"])
-    check("the standby serves its role", b.metrics()
+    until(lambda: b.pair_metrics()["standby_ready"])
+    check("the standby serves its role", b.pair_metrics()
           == {"active": 0, "epoch": 2, "takeovers_total": 0, "standby_ready": 1, "served": 0})
     done, as_json = (run("status", "--socket", b.socket, *more) for more in ([], ["--json"]))
     check("status says that it is the standby, with the exit code for no service",
@@ -113,7 +114,7 @@ def check_refusals(machine, shared):
 
 def check_files(pair):
     a, odd = pair.first, pair.first.config.with_name("odd.yaml")
-    listed = must_run("pair", "--config", a.config, "--files").splitlines()
+    listed = must_run_guzheng("pair", "--config", a.config, "--files").splitlines()
     names = {os.path.basename(path) for path in listed}
     check(f"the {pair.role}'s files are its settings, without data or shared keys",
           {"config.yaml", "genesis.json", "submission.pem"} <= names
@@ -124,7 +125,7 @@ def check_files(pair):
     shutil.copy(a.config, odd)
     set_rows(odd, lease_time="soon", shared_folder=None)
     check("also on a single machine, with a faulty value and a relative path",
-          must_run("pair", "--config", os.path.relpath(odd), "--files").splitlines()
+          must_run_guzheng("pair", "--config", os.path.relpath(odd), "--files").splitlines()
           == [str(odd), *listed[1:]])
     set_rows(odd, genesis=None)
     check("but not with a faulty path", run("pair", "--config", odd, "--files").returncode == 1)
@@ -132,39 +133,41 @@ def check_files(pair):
 
 def check_handover(bank, person, loan):
     a, b = bank.machines
-    a.start().wait_active()
+    a.start().wait_until_active()
     check("one machine alone is not ready", bank.status().returncode == 1)
     check("a standby stops when asked", b.start().stop() == 0)
     b.start()
     bank.wait_ready()
-    check("each machine knows its role", (a.report()["role"], b.report()["role"])
-          == ("active", "standby") and b.report()["is_ready"], b.report())
+    check("each machine knows its role",
+          (a.read_pair_status()["role"], b.read_pair_status()["role"])
+          == ("active", "standby") and b.read_pair_status()["is_ready"], b.read_pair_status())
     check("the standby's ports are closed", not any(map(is_listening, (b.api_port, b.pages_port))))
     check_standby_answers(b)
     scraper = HTTPConnection("127.0.0.1", b.metrics_port, timeout=30)
-    b.metrics(scraper)
+    b.pair_metrics(scraper)
     person.sign_in()
-    kept = push(a, repayment("kept", "HT-2"))[1]["id"]
+    kept = push_record(a, repayment("kept", "HT-2"))[1]["id"]
     check("the active process stops when asked", a.stop() == 0)
-    b.wait_active()
+    b.wait_until_active()
     check("a stopped machine has no role, and the handover was planned",
-          a.report()["role"] == "none" and a.report()["last_takeover"]["is_planned"], a.report())
+          a.read_pair_status()["role"] == "none"
+          and a.read_pair_status()["last_takeover"]["is_planned"], a.read_pair_status())
     check("the metrics port stays open, and a handover raises no alarm", not takeovers(b)
-          and b.metrics(scraper)
+          and b.pair_metrics(scraper)
           == {"active": 1, "epoch": 3, "takeovers_total": 0, "standby_ready": 0, "served": 1})
     check("staff stay signed in after a handover", is_signed_in(person, b))
     check("a repeated request finds its record",
-          push(b, repayment("kept", "HT-2"))[1]["id"] == kept)
+          push_record(b, repayment("kept", "HT-2"))[1]["id"] == kept)
     a.start()
-    loan.destroy_on(b)
+    loan.destroy_keys_on(b)
     b.stop()
     check("a loan destroyed while the standby waited stays destroyed",
-          loan.is_destroyed_on(a.wait_active()))
+          loan.is_destroyed_on(a.wait_until_active()))
 
 
 def hand_over(active, standby):
     active.stop()
-    return standby.wait_active()
+    return standby.wait_until_active()
 
 
 def check_protections(bank):
@@ -197,10 +200,10 @@ def check_protections(bank):
 
 def check_named_mode(pair, server, issuer):
     """`people begin` runs on one machine while the other is waiting."""
-    first = pair.active()
+    first = pair.wait_for_active_machine()
     second = next(machine for machine in pair.machines if machine is not first)
     second.start(lease_time=LONG)
-    house = Named(first.config, court=pair.role == "court", database=SimpleNamespace(
+    house = NamedAccounts(first.config, court=pair.role == "court", database=SimpleNamespace(
         sql=lambda text: server.sql(f"SET search_path = business; {text}", pair.role)))
     set_rows(first.config, people=None)  # so that only the database knows
     hand_over(first, second)
@@ -209,41 +212,43 @@ def check_named_mode(pair, server, issuer):
           page.call("POST", "session", {"user": "sec", "password": PASSWORD})[0] == 403)
     check("and for a person at its commands",
           "sign-in" in run(*house.command[:-3], "backup", "--socket", second.socket).stderr)
-    house.open(second.pages_port)
-    check("a production entry is not marked as a test", house.scan_entry("x").endswith(issuer))
+    house.sign_in_administrators(second.pages_port)
+    check("a production entry is not marked as a test",
+          house.invite_and_decode_qr("x").endswith(issuer))
 
 
 def check_revoked_filer(court):
     """A has ended the bank's key and is then lost for good."""
     def upload():
-        return until(lambda: Filer(b.api_port, court.filer_key).put(PDF)[0], lambda s: s != 503)
+        return until(lambda: FilingClient(b.api_port,
+                                          court.filer_key).put(PDF)[0], lambda s: s != 503)
 
     a, b = court.machines
     usual = a.config.read_text()
     a.config.write_text(re.sub(r"filers:.*\n( +.*\n)*", "", usual))
     a.start().stop()
     b.stop()
-    b.start().wait_active()
+    b.start().wait_until_active()
     check("a key that one machine has revoked is refused by the other", upload() in (401, 403))
-    must_run("pair", "--config", b.config, "--forget-other")
+    must_run_guzheng("pair", "--config", b.config, "--forget-other")
     b.stop()
-    b.start().wait_active()
+    b.start().wait_until_active()
     check("until that machine is given up", upload() < 300)
     a.config.write_text(usual)
 
 
 def check_fence(a, server):
     """Its next renewal is minutes away, so only a transaction can notice the new epoch."""
-    push(a, repayment("before", "HT-2"))
+    push_record(a, repayment("before", "HT-2"))
     server.sql("UPDATE pair.lease SET epoch = epoch + 1, active = NULL", "bank")
     try:
-        status = push(a, repayment("fenced", "HT-2"))[0]
+        status = push_record(a, repayment("fenced", "HT-2"))[0]
     except OSError:
         status = None
     check("a process with an old epoch exits instead of writing",
           status is None and a.wait_exit() == 1 and "has taken over" in a.log(), a.log())
-    a.start().wait_active()
-    check("and has stored nothing", push(a, repayment("fenced", "HT-2"))[0] == 201)
+    a.start().wait_until_active()
+    check("and has stored nothing", push_record(a, repayment("fenced", "HT-2"))[0] == 201)
 
 
 def check_frozen(bank, server, person, chat):
@@ -256,8 +261,8 @@ def check_frozen(bank, server, person, chat):
         until(lambda: "advisory" in server.sql("SELECT locktype FROM pg_locks WHERE NOT granted"))
         a.process.send_signal(signal.SIGSTOP)
         os.waitid(os.P_PID, a.process.pid, os.WSTOPPED)  # until then its writer could still commit
-    b.start(lease_time=SHORT).wait_active()
-    status, answer = push(b, item)
+    b.start(lease_time=SHORT).wait_until_active()
+    status, answer = push_record(b, item)
     check("the standby replaces a process that froze with the writer's lock", status == 201, answer)
     wait_published(Api(b), answer["id"])
     check("the takeover is sent as a message",
@@ -297,7 +302,7 @@ def check_other_folder(bank):
 
 
 def check_identity_folder(bank):
-    a, b, usual = bank.first, bank.active(), bank.first.config.read_text()
+    a, b, usual = bank.first, bank.wait_for_active_machine(), bank.first.config.read_text()
     copy = shutil.copytree(bank.identity, bank.root / "identity-copy")
     a.config.write_text(usual.replace(str(bank.identity), str(copy)))
     check("a standby with a copy of the identity key gives up",
@@ -306,12 +311,12 @@ def check_identity_folder(bank):
     away = bank.identity.rename(bank.root / "identity-away")
     until(lambda: "identity_key_away" in alarms(b))
     check("the active process names the lost folder and goes on serving",
-          "identity_master_key" in b.log() and push(b, repayment("away", "HT-2"))[0] == 201)
+          "identity_master_key" in b.log() and push_record(b, repayment("away", "HT-2"))[0] == 201)
     away.rename(bank.identity)
 
 
 def check_identity_folder_hangs(pair):
-    b = pair.active()
+    b = pair.wait_for_active_machine()
     beat, pipe = pair.identity / "identity-master.key.heartbeat", pair.identity / "pipe"
     os.mkfifo(pipe)  # Opening it blocks, as on a hard NFS mount whose server is gone.
     pipe.rename(beat)
@@ -322,12 +327,13 @@ def check_identity_folder_hangs(pair):
 
 
 def check_node(bank, cluster):
-    b, sent, away = bank.active(), bank.shared / "node/sent", bank.root / "unmounted"
+    b = bank.wait_for_active_machine()
+    sent, away = bank.shared / "node/sent", bank.root / "unmounted"
     node, config = cluster.all[0], bank.node.folder / "node.yaml"
     node.stop()
     set_rows(config, submitted=away / "submitted")
     node.start()
-    push(b, repayment("unmounted", "HT-2"))
+    push_record(b, repayment("unmounted", "HT-2"))
     until(lambda: "not cosigned" in (cluster.folder / f"{bank.node.short}-node.log").read_text())
     away.symlink_to(sent)
     until(lambda: run("reconcile", "--socket", b.socket), lambda done: done.returncode == 0)
@@ -339,9 +345,9 @@ def check_backup(bank, server):
     server.sql("ALTER ROLE guzheng REPLICATION; DROP DATABASE court WITH (FORCE)")
     (bank.shared / "handed-in/waiting").write_text("an upload")
     shelf, restored = bank.root / "backups", bank.root / "restored"
-    must_run("backup", "--config", bank.active().config, "--to", shelf)
-    must_run("restore", shelf, "--folder", restored, "--key", bank.root / "backup.pem",
-             "--journal", bank.root / "journal", "--files-only")
+    must_run_guzheng("backup", "--config", bank.wait_for_active_machine().config, "--to", shelf)
+    must_run_guzheng("restore", shelf, "--folder", restored, "--key", bank.root / "backup.pem",
+                     "--journal", bank.root / "journal", "--files-only")
     check("a backup restores one machine, with the shared uploads",
           "shared_folder" not in (restored / "config.yaml").read_text()
           and (restored / "handed-in/waiting").exists())
@@ -349,59 +355,61 @@ def check_backup(bank, server):
 
 def check_platform(court):
     def file_suit(machine):
-        filer = Filer(machine.api_port, court.filer_key)
-        return until(lambda: filer.post(suit("A1"))[0], lambda r: r != 503)["status"]["receipt"]
+        filer = FilingClient(machine.api_port, court.filer_key)
+        return until(
+            lambda: filer.post(build_filing("A1"))[0], lambda r: r != 503)["status"]["receipt"]
 
     a, b = court.machines
-    a.start().wait_active()
-    clerk = CourtStaff(a.pages_port, a.config, "li", "clerk", COURT)
+    a.start().wait_until_active()
+    clerk = CourtStaffClient(a.pages_port, a.config, "li", "clerk", COURT)
     clerk.sign_in()
-    until(lambda: Filer(a.api_port, court.filer_key).put(PDF)[0] < 300)
+    until(lambda: FilingClient(a.api_port, court.filer_key).put(PDF)[0] < 300)
     receipt = file_suit(a)
     a.kill()
-    b.start(lease_time=SHORT).wait_active()
+    b.start(lease_time=SHORT).wait_until_active()
     check("after a crash the platform's standby has the suit once, and the clerk's session",
           file_suit(b) == receipt and is_signed_in(clerk, b))
 
 
 def check_takeover_alarms(court):
-    b = court.active()
+    b = court.wait_for_active_machine()
     b.kill()
-    b.start().wait_active()
+    b.start().wait_until_active()
     done = run("status", "--socket", b.socket)
     check("a machine that replaces its own crashed process raises a second alarm",
-          len(takeovers(b)) == 2 == b.metrics()["takeovers_total"]
+          len(takeovers(b)) == 2 == b.pair_metrics()["takeovers_total"]
           and done.returncode == 1 and "重启后自行接管" in done.stdout, done)
     first, second = takeovers(b)
-    must_run("alarm", "note", "unplanned_takeover", "--config", b.config, "--subject", first,
-             "--by", "王敏", "--text", "已更换内存")
+    must_run_guzheng("alarm", "note", "unplanned_takeover", "--config", b.config, "--subject",
+                     first, "--by", "王敏", "--text", "已更换内存")
     b.stop()
     (court.shared / "alarms.json").write_text("[]")  # as a release without this alarm leaves it
-    check("only a note ends it", takeovers(b.start().wait_active()) == [second])
+    check("only a note ends it", takeovers(b.start().wait_until_active()) == [second])
 
 
 def main():
     cluster = Cluster(origin="guzheng/shandong")
-    with Moto() as store, Postgres(store.folder / "postgres", {"fsync": "off"}) as server:
-        bank, court = (Pair(role, cluster, {**store.rows, "lease_time": LONG,
-                                            "database_url": server.create_database(role)})
+    with MotoStore() as store, Postgres(store.folder / "postgres", {"fsync": "off"}) as server:
+        bank, court = (ActiveStandbyPair(role, cluster,
+                                         {**store.rows, "lease_time": LONG,
+                                          "database_url": server.create_database(role)})
                        for role in ("bank", "court"))
-        key = must_run("keygen", "--purpose", "backup", "--name", "backup", "--out",
-                       bank.root / "backup.pem").strip()
+        key = must_run_guzheng("keygen", "--purpose", "backup", "--name", "backup", "--out",
+                               bank.root / "backup.pem").strip()
         (bank.root / "journal").mkdir()
         set_rows(bank.first.config, journal_folder=bank.root / "journal", backup_keys=[key])
-        chat = ChatSink()
-        write_secret(bank.first.folder / "chat.url", chat.url("wecom"))
+        chat = MockChatServer()
+        write_secret_file(bank.first.folder / "chat.url", chat.url("wecom"))
         set_rows(bank.first.config, chat_url_file="chat.url", pages_url="https://suits.example")
         set_rows(court.first.config, base_url=BASE)
-        loan = DoomedLoan(bank)
+        loan = LoanPastRetention(bank)
         for pair in bank, court:
             check_files(pair)
             pair.add_standby(free_ports(2))
         with cluster, bank, court:
             check_refusals(bank.first, bank.shared)
-            loan.record_earlier(cluster)
-            person = Staff(bank.first.pages_port, bank.first.config, "ren", "operator")
+            loan.record_two_days_ago(cluster)
+            person = StaffClient(bank.first.pages_port, bank.first.config, "ren", "operator")
             check_handover(bank, person, loan)
             check_protections(bank)
             check_fence(bank.first, server)
@@ -414,7 +422,7 @@ def main():
             check_identity_folder_hangs(court)
             check_revoked_filer(court)
             check_named_mode(court, server, "=固证 court.sd 法院")
-            court.active().stop()
+            court.wait_for_active_machine().stop()
             check_node(bank, cluster)
             check_backup(bank, server)
             check_named_mode(bank, server, "=固证 ccb.sd 银行")

@@ -11,15 +11,16 @@ from types import SimpleNamespace
 
 from support.cluster import Cluster
 from support.consortium import ROOT, free_ports, run
-from support.court.court_client import BASE, COURT, PDF, Filer, suit
+from support.court.court_client import BASE, COURT, PDF, FilingClient, build_filing
 from support.destruction import order, said
 from support.evidence_client import Api, contract, wait_published
-from support.loans.scripted_loan import CourtStaff, Staff
+from support.loans.scripted_loan import CourtStaffClient, StaffClient
 from support.local_socket import read_status
-from support.object_stores import Moto, set_rows
+from support.object_stores import MotoStore, set_rows
 from support.recovery.journaled_service import check
-from support.recovery.postgres_service import PostgresService
-from support.recovery.standby_pairs import DoomedLoan, Pair, must_run, push
+from support.recovery.postgres_service import ServiceOnPostgres
+from support.recovery.standby_pairs import (
+    ActiveStandbyPair, LoanPastRetention, must_run_guzheng, push_record)
 from support.waiting import until
 
 import postgres
@@ -46,7 +47,7 @@ class Site:
 
     def __init__(self, pair):
         self.pair, self.role, self.a = pair, pair.role, pair.first
-        self.house = PostgresService(SimpleNamespace(folder=pair.root), pair.role, self.a.config)
+        self.house = ServiceOnPostgres(SimpleNamespace(folder=pair.root), pair.role, self.a.config)
         self.kept, self.rows = {}, {}
 
     def set_up(self, cluster, loan):
@@ -54,15 +55,15 @@ class Site:
         self.rows = dict(re.findall(rf'^({PAIR_ROWS}): "?([^"\n]*)', self.a.config.read_text(),
                                     re.MULTILINE))
         self.pair.add_standby(free_ports(2))
-        house.grant_rights()
-        house.start_receiver()
+        house.grant_backup_rights()
+        house.start_wal_receiver()
         subprocess.run([postgres.program("pg_basebackup"), "-D", house.spare.data, "-R", "-N", "-c",
                         "fast", "-d", house.server.url(role="postgres")], check=True)
         house.spare.start()
         self.wait_for_standby("walreceiver")
         if loan:
-            loan.record_earlier(cluster)
-        self.a.start().wait_active()
+            loan.record_two_days_ago(cluster)
+        self.a.start().wait_until_active()
         words = ["backup"] if self.role == "bank" else ["court", "backup"]
         house.file = house.back_up(*words, "--config", self.a.config)
         number, link = house.server.sql("SELECT number, encode(link, 'hex')"
@@ -80,12 +81,12 @@ class Site:
     def write(self, machine, name):
         """Pushes a contract or files a suit, with an original. Returns what identifies it."""
         if self.role == "bank":
-            found = push(machine, kept_contract(name))[1]["id"]
+            found = push_record(machine, kept_contract(name))[1]["id"]
             wait_published(Api(machine), found)
         else:
-            filer = Filer(machine.api_port, self.pair.filer_key)
+            filer = FilingClient(machine.api_port, self.pair.filer_key)
             until(lambda: filer.put(PDF)[0] < 300)
-            filed = until(lambda: filer.post(suit(name))[0], lambda answer: answer != 503)
+            filed = until(lambda: filer.post(build_filing(name))[0], lambda answer: answer != 503)
             found = filed["status"]["receipt"]
         return self.kept.setdefault(name, found) == found
 
@@ -97,8 +98,8 @@ class Site:
         """Runs the manual's command that begins with this word."""
         line, = re.findall(rf"app\$ guzheng ({word} .*)", STEPS)
         names = {"F": self.a.config, "B": self.a.folder, "J": self.house.far,
-                 "BACKUPS": self.house.shelf, "KEY": self.house.key("backup"),
-                 "KEEPER": self.house.key("k1")}
+                 "BACKUPS": self.house.shelf, "KEY": self.house.key_path("backup"),
+                 "KEEPER": self.house.key_path("k1")}
         words = re.sub(r"\$([A-Z]+)", lambda name: str(names[name[1]]), line).split()
         return run(*words, *more, *(self.house.flags if word in ("keepers", "originals") else []))
 
@@ -111,7 +112,7 @@ class Site:
             "SELECT flush_lsn >= pg_current_wal_flush_lsn() FROM pg_stat_replication"
             " WHERE replay_lsn IS NULL") == "t")
         self.kill_machines()
-        self.house.kill_receiver()
+        self.house.kill_wal_receiver()
         self.house.spare.kill()
 
     def lose_shared_folder(self):
@@ -133,7 +134,7 @@ class Site:
             done = self.command("restore --old-is-off")
             check("only a restored bank asks whether the old one is off",
                   (done.returncode == 0) == is_restored, said(done))
-        self.a.start(lease_time=SHORT).wait_active()
+        self.a.start(lease_time=SHORT).wait_until_active()
         check(f"{self.role}, {what}: nothing is lost, and it takes new work",
               self.has_all(self.a) and self.write(self.a, f"N{len(self.kept)}"))
 
@@ -144,8 +145,8 @@ def causes(machine):
 
 def check_disk_away(site, loan):
     a, b = site.pair.machines
-    person = (Staff(a.pages_port, a.config, "ren", "operator") if site.role == "bank"
-              else CourtStaff(a.pages_port, a.config, "li", "clerk", COURT))
+    person = (StaffClient(a.pages_port, a.config, "ren", "operator") if site.role == "bank"
+              else CourtStaffClient(a.pages_port, a.config, "li", "clerk", COURT))
     site.write(a, "A1")
     b.start()
     away = site.house.far.rename(site.pair.root / "away")
@@ -154,14 +155,14 @@ def check_disk_away(site, loan):
     person.sign_in()
     site.write(a, "A2")
     a.stop()
-    check("the standby takes over without it", site.write(b.wait_active(), "A3"))
+    check("the standby takes over without it", site.write(b.wait_until_active(), "A3"))
     if site.role == "bank":
         check_limits(site, b, loan)
     escrow = (away / "master-keys.sealed").read_bytes()
     away.rename(site.house.far)
     check("when the disk returns, the keys are sealed as at every start",
           until(lambda: (site.house.far / "master-keys.sealed").read_bytes() != escrow))
-    must_run("journal", "try", "--config", b.config, *site.house.flags)
+    must_run_guzheng("journal", "try", "--config", b.config, *site.house.flags)
 
 
 def check_limits(site, machine, loan):
@@ -169,7 +170,7 @@ def check_limits(site, machine, loan):
     check("the status says how far a restore would reach",
           "照常受理" in status and "只能保证恢复到" in status and "不丢失记录" not in status,
           status)
-    done = order(loan.office(machine), loan.record)
+    done = order(loan.destruction_operators(machine), loan.record)
     check("a destruction is refused", done.returncode == 1 and "备份流水" in said(done), done)
     site.wait_for_standby("")
     check("without a synchronous standby nothing is acknowledged",
@@ -180,7 +181,7 @@ def check_limits(site, machine, loan):
 
 def check_disk_hangs(site):
     """The journal's thread blocks on its lock as it would on a hard NFS mount."""
-    b = site.pair.active()
+    b = site.pair.wait_for_active_machine()
     until(lambda: read_status(b.socket)["journal"]["loses"] == "nothing")
     with open(site.rows["database"] + ".journal-state/state", "rb") as state:
         fcntl.flock(state, fcntl.LOCK_EX)
@@ -196,19 +197,20 @@ def check_destruction(site, loan):
     escrow = far / "master-keys.sealed"
     old = escrow.read_bytes()
     site.house.server.sql(REFUSE_NEW_KEYS, "bank")
-    a.start(lease_time=SHORT).wait_active()
-    done = order(loan.office(a), loan.record)
+    a.start(lease_time=SHORT).wait_until_active()
+    done = order(loan.destruction_operators(a), loan.record)
     assert site.house.server.sql("SELECT count(*) FROM business.erasure", "bank") == "1", done
     a.stop()
     site.house.server.sql("DROP FUNCTION business.refuse CASCADE", "bank")
     far.rename(away)
-    a.start().wait_active()
+    a.start().wait_until_active()
     check("a start without the disk postpones a pending destruction",
           "code=destroy_unfinished" in a.log() and not loan.is_destroyed_on(a))
     a.stop()
     away.rename(far)
     check("the next start with it finishes the destruction",
-          loan.is_destroyed_on(a.start().wait_active()) and b"generation 2 " in escrow.read_bytes())
+          loan.is_destroyed_on(a.start().wait_until_active())
+          and b"generation 2 " in escrow.read_bytes())
     (far / "old").write_bytes(old)
     (far / "old").rename(escrow)
     check("an escrow file that comes back with the destroyed keys is replaced",
@@ -218,7 +220,7 @@ def check_destruction(site, loan):
     current = escrow.read_bytes()
     escrow.write_bytes(current.replace(b"generation 2 ", b"generation 3 "))
     far.rename(away)
-    a.start().wait_active()
+    a.start().wait_until_active()
     away.rename(far)
     check("a process whose database turns out to predate a destruction ends",
           a.wait_exit() == 1 and "backup_void" in a.log(), a.log())
@@ -273,7 +275,7 @@ def check_database_lost(site):
           "数据库是较旧的副本" in site.a.log(), site.a.log())
     restore_database(site, site.command(r"restore \$BACKUPS"))
     shutil.rmtree(folder)
-    site.house.start_receiver()
+    site.house.start_wal_receiver()
     site.restore_and_start("database lost", is_restored=False)
 
 
@@ -297,7 +299,7 @@ def check_everything_lost(site):
     site.pair.machines[1] = b = type(b)(site.role, b.folder, b.api_port)
     b.start(lease_time=LONG)
     a.stop()
-    check("a new standby takes over", site.has_all(b.wait_active()))
+    check("a new standby takes over", site.has_all(b.wait_until_active()))
     check("the node has not taken its key for stolen",
           not (site.pair.node.folder / "data/stopped").exists())
     b.stop()
@@ -305,11 +307,11 @@ def check_everything_lost(site):
 
 def main():
     cluster = Cluster(origin="guzheng/shandong")
-    with Moto() as store:
-        bank, court = (Site(Pair(role, cluster, {**store.rows, "lease_time": LONG}))
+    with MotoStore() as store:
+        bank, court = (Site(ActiveStandbyPair(role, cluster, {**store.rows, "lease_time": LONG}))
                        for role in ("bank", "court"))
         set_rows(court.a.config, base_url=BASE)
-        loan = DoomedLoan(bank.pair)
+        loan = LoanPastRetention(bank.pair)
         with cluster:
             for site in bank, court:
                 with site.house, site.pair:

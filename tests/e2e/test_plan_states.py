@@ -4,11 +4,11 @@ loan stands at 100,625.98 on 12 January 2026, and gets a plan of three instalmen
 from decimal import Decimal
 
 from support.consortium import Checks, Consortium
-from support.loans.claim_examples import EmptyBranch, push
-from support.loans.plan_example import LAST_PART, PART, push_example
-from support.suits.defendant_phones import Phone
+from support.loans.claim_examples import BankWithoutLoans, push_example_loans
+from support.loans.guaranteed_loan import LAST_PART, PART, push_guaranteed_loan
+from support.suits.defendant_phone_checks import DefendantPhone
 from support.waiting import until
-from support.year.simulation import set_clock
+from support.year.simulation import set_simulated_date
 
 PRINCIPAL_LEFT = "484.02"  # because the books take later interest from the last instalment
 REASON = "保证期间将于 6 月届满"
@@ -16,8 +16,8 @@ REASON = "保证期间将于 6 月届满"
 
 class Plan:
     def __init__(self, desk, n, first_day="2026-01-20"):
-        self.desk, self.loan = desk, push_example(desk.chain.api_port, n)
-        self.phone = Phone(desk, desk.port, self.loan.who)
+        self.desk, self.loan = desk, push_guaranteed_loan(desk.chain.api_port, n)
+        self.phone = DefendantPhone(desk, desk.port, self.loan.who)
         self.id = until(lambda: self.phone.ask("home")["loans"])[0]["id"]
         self.agree(parts="3", **{"from": first_day})
 
@@ -35,7 +35,7 @@ class Plan:
         assert self.phone.call("POST", path, {"act": "agree", "number": number + 1})[0] == 200
 
     def panel(self):
-        return self.desk.page(f"settlements/{self.id}")
+        return self.desk.get_page(f"settlements/{self.id}")
 
     def terms(self):
         return self.panel()["terms"]
@@ -44,13 +44,13 @@ class Plan:
         self.loan.add("loan.repayment", {
             "note_no": "JJ-1", "principal": amount, "interest": interest, "penalty": "0.00",
             "transaction_no": f"{self.loan.no}-{day}", "occurred_at": f"{day} 09:00:00", **more})
-        push(self.desk.chain.api_port, [self.loan])
+        push_example_loans(self.desk.chain.api_port, [self.loan])
 
     def pay_last(self, day, **more):
         self.pay(day, "32432.00", "310.00", penalty="800.00", **more)
 
     def duty(self, code):
-        rows = self.desk.page("today?duties=all&open=all")["duties"]
+        rows = self.desk.get_page("today?duties=all&open=all")["duties"]
         return next((duty for row in rows for duty in row.get("loans", [row])
                      if duty.get("loan") == self.id and duty["code"] == f"settlement_{code}"), None)
 
@@ -60,9 +60,9 @@ class Plan:
 
 def begin_day(desk, day):
     desk.chain.stop_all()
-    set_clock(day)
+    set_simulated_date(day)
     desk.chain.start_all()
-    desk.sign_in()
+    desk.sign_in_staff()
 
 
 def check_running(check, plan):
@@ -72,12 +72,12 @@ def check_running(check, plan):
           == [PART, PART, LAST_PART], plan.terms())
     check("nobody gets a letter without a reason",
           all(plan.write(kind)["skipped"][0]["needs_reason"] for kind in ("demand", "guarantor")))
-    rows = plan.desk.page(f"suits/{plan.id}/days")["rows"]
+    rows = plan.desk.get_page(f"suits/{plan.id}/days")["rows"]
     check("the guarantee period tells the way out",
           any(row["code"] == "guarantee" and "说明理由" in row["todo"] for row in rows), rows)
     [letter] = plan.write("guarantor", reason=REASON)["letters"]
     check("the letter keeps its reason",
-          plan.desk.page(f"notices/{letter['number']}")["reason"] == REASON)
+          plan.desk.get_page(f"notices/{letter['number']}")["reason"] == REASON)
 
 
 def check_late_report(check, desk, reported, replaced):
@@ -102,9 +102,9 @@ def check_late_report(check, desk, reported, replaced):
 
 def check_kept(check, desk, plan):
     duty = until(lambda: plan.duty("kept"))
-    owed = desk.page(f"loans/{plan.id}/records")["loan"]["owed"]
+    owed = desk.get_page(f"loans/{plan.id}/records")["loan"]["owed"]
     check("nothing is owed under a kept plan", owed["total"] == "0.00"
-          and plan.id not in [row["id"] for row in desk.page("suits")["loans"]], owed)
+          and plan.id not in [row["id"] for row in desk.get_page("suits")["loans"]], owed)
     check("it gets no letter", not plan.write("demand")["letters"])
     until(lambda: plan.duty("kept")["amount"] == plan.panel()["remainder"])
     interest = Decimal(plan.panel()["remainder"]) - Decimal(PRINCIPAL_LEFT)
@@ -115,9 +115,9 @@ def check_kept(check, desk, plan):
 
 def main():
     check = Checks()
-    set_clock("2026-01-12")
+    set_simulated_date("2026-01-12")
     with Consortium() as chain:
-        desk = EmptyBranch(chain)
+        desk = BankWithoutLoans(chain)
         reported, late, kept, bounced, early, replaced = (Plan(desk, n) for n in range(6))
         holiday = Plan(desk, 6, "2026-01-21")
         check_running(check, kept)

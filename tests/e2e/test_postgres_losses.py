@@ -13,11 +13,11 @@ import threading
 import time
 
 from support.consortium import run
-from support.court.court_client import Platform, sm3, suit
+from support.court.court_client import CourtPlatform, build_filing, sm3
 from support.destruction import Office, said
 from support.evidence_client import open_api
-from support.recovery.journaled_service import LARGE, Caller, check, make_pdf
-from support.recovery.postgres_service import PostgresService
+from support.recovery.journaled_service import LARGE, RecordPusher, check, make_pdf
+from support.recovery.postgres_service import ServiceOnPostgres
 from support.waiting import until
 
 import postgres
@@ -27,22 +27,22 @@ PAGE_SIZE = 8192
 
 
 def set_up(house):
-    house.grant_rights()
-    house.start_receiver()
-    house.play("WAL 接收服务")
+    house.grant_backup_rights()
+    house.start_wal_receiver()
+    house.run_manual_section("WAL 接收服务")
 
 
 def come_back(bank):
     began = time.monotonic()
-    bank.play("应用主机和数据库都损坏")
+    bank.run_manual_section("应用主机和数据库都损坏")
     print(f"     restored in {time.monotonic() - began:.1f} s")
     bank.start_restored_server(bank.home)
-    bank.play("启动前的步骤")
-    return bank.check_all_is_back()
+    bank.run_manual_section("启动前的步骤")
+    return bank.check_nothing_lost()
 
 
 def back_up_under_load(chain, bank):
-    caller = Caller(chain, "meanwhile", bank.acknowledged)
+    caller = RecordPusher(chain, "meanwhile", bank.acknowledged)
     caller.start()
     bank.file = bank.back_up("backup", "--config", bank.config)
     chain.kill("bank")
@@ -73,13 +73,13 @@ def damaged_wal(bank, middle, foreign):
             ("the last is cut", last, lambda content: content[:used // 2])]:
         whole = path.read_bytes()
         path.write_bytes(damage(whole))
-        bank.check_refused(what, "WAL 有缺口", "--journal", bank.far)
+        bank.check_restore_refused(what, "WAL 有缺口", "--journal", bank.far)
         path.write_bytes(whole)
     own = bank.wal.rename(bank.far / "own")
-    bank.check_refused("no WAL", "无与该备份衔接的 WAL", "--journal", bank.far)
+    bank.check_restore_refused("no WAL", "无与该备份衔接的 WAL", "--journal", bank.far)
     bank.wal.mkdir()
     shutil.copy(foreign, last)
-    bank.check_refused("another cluster's", "无与该备份衔接的 WAL", "--journal", bank.far)
+    bank.check_restore_refused("another cluster's", "无与该备份衔接的 WAL", "--journal", bank.far)
     shutil.rmtree(bank.wal)
     own.rename(bank.wal)
     whole, trial = last.read_bytes(), bank.chain.folder / "trial"
@@ -96,19 +96,19 @@ def damaged_wal(bank, middle, foreign):
 
 def bank_alone_is_lost(chain, bank):
     open_api(chain)
-    bank.lose_under_load(PUSHES, bank.lose_bank)
-    bank.play("仅应用主机损坏")
+    bank.fail_while_pushing(PUSHES, bank.kill_and_delete_bank)
+    bank.run_manual_section("仅应用主机损坏")
     check("no data folder is left", not (bank.home / "postgres-data").exists())
-    bank.play("启动前的步骤")
-    bank.check_all_is_back()
+    bank.run_manual_section("启动前的步骤")
+    bank.check_nothing_lost()
 
 
 def no_row_without_original(chain, bank):
     """The journal's disk goes just before a push, which is therefore still let in."""
     open_api(chain)
-    bank.next_segment()
+    bank.finish_wal_segment()
     count = "SELECT count(*) FROM business.record"
-    before, caller = bank.server.sql(count, "bank"), Caller(chain, "away", bank.acknowledged)
+    before, caller = bank.server.sql(count, "bank"), RecordPusher(chain, "away", bank.acknowledged)
     newest = max(bank.far.glob("*.journal"))
     aside = newest.rename(chain.folder / "aside")
     check("no row is committed whose original the journal lacks",
@@ -119,8 +119,8 @@ def no_row_without_original(chain, bank):
 def server_alone_is_lost(chain, bank):
     """Just behind the end of a segment, where the receiver cannot go on in its folder."""
     open_api(chain)
-    bank.next_segment()
-    bank.lose_server()
+    bank.finish_wal_segment()
+    bank.destroy_database_server()
     check("without its server the status promises nothing",
           until(lambda: "不丢失记录" not in run("status", "--socket", chain.socket).stdout))
     done = bank.restore(bank.file, chain.folder / "scratch", "--journal", bank.far)
@@ -128,11 +128,11 @@ def server_alone_is_lost(chain, bank):
     if "目录移走" in done.stdout:
         bank.wal.rename(chain.folder / "old-wal")
     bank.start_restored_server(chain.folder / "scratch")
-    bank.next_segment()
+    bank.finish_wal_segment()
     bank.back_up("backup", "--config", bank.config)
-    check("the running bank goes on", bank.wait_for_status("synchronous", "nothing"),
+    check("the running bank goes on", bank.wait_for_journal_status("synchronous", "nothing"),
           chain.status())
-    bank.check_all_is_back()
+    bank.check_nothing_lost()
 
 
 def standby_takes_over(chain, bank):
@@ -141,19 +141,21 @@ def standby_takes_over(chain, bank):
     bank.spare.start()
     bank.server.sql("ALTER SYSTEM SET synchronous_standby_names = 'walreceiver';"
                     "SELECT pg_reload_conf()")
-    check("a synchronous standby counts", bank.wait_for_status("trailing", "nothing"),
+    check("a synchronous standby counts", bank.wait_for_journal_status("trailing", "nothing"),
           chain.status())
-    bank.next_segment()
-    Caller(chain, "last", bank.acknowledged).push("last", None)
-    bank.lose_server()
+    bank.finish_wal_segment()
+    RecordPusher(chain, "last", bank.acknowledged).push("last", None)
+    bank.destroy_database_server()
     bank.server, bank.spare = bank.spare, bank.server
     bank.server.sql("SELECT pg_promote()")
-    bank.start_receiver()
-    check("the receiver follows it", bank.wait_for_status("synchronous", "nothing"), chain.status())
-    bank.lose_under_load(PUSHES, bank.lose_bank, bank.lose_server)
+    bank.start_wal_receiver()
+    check("the receiver follows it", bank.wait_for_journal_status("synchronous", "nothing"),
+          chain.status())
+    bank.fail_while_pushing(PUSHES, bank.kill_and_delete_bank, bank.destroy_database_server)
     history = max(bank.wal.glob("*.history"))
     aside = history.rename(chain.folder / "aside")
-    bank.check_refused("a timeline's history is missing", "WAL 有缺口", "--journal", bank.far)
+    bank.check_restore_refused("a timeline's history is missing", "WAL 有缺口", "--journal",
+                               bank.far)
     aside.rename(history)
     come_back(bank)
 
@@ -162,22 +164,22 @@ def by_itself(chain, bank):
     def state():
         return json.loads((bank.home / "backup-state.json").read_text())
 
-    bank.add_settings(f"backup_folder: {bank.shelf}\n")
+    bank.prepend_to_config(f"backup_folder: {bank.shelf}\n")
     open_api(chain)
     check("it backs up and checks by itself", until(lambda: state()["tested"]),
           chain.log("bank"))
-    bank.play("备份并验证")
-    name, hole = state()["name"], bank.next_segment()
-    bank.next_segment()
+    bank.run_manual_section("备份并验证")
+    name, hole = state()["name"], bank.finish_wal_segment()
+    bank.finish_wal_segment()
     hole.unlink()
     check("a hole in the WAL is mended by a backup", until(lambda: state()["name"] != name)
-          and bank.wait_for_status("synchronous", "nothing"), chain.status())
-    bank.start_receiver(chain.folder)
+          and bank.wait_for_journal_status("synchronous", "nothing"), chain.status())
+    bank.start_wal_receiver(chain.folder)
     bank.wal = chain.folder / "wal"
-    bank.next_segment()
-    bank.next_segment()
+    bank.finish_wal_segment()
+    bank.finish_wal_segment()
     check("a receiver that writes elsewhere does not count",
-          bank.wait_for_status("elsewhere", "since")
+          bank.wait_for_journal_status("elsewhere", "since")
           and run("journal", "try", "--config", bank.config).returncode == 1, chain.status())
 
 
@@ -201,13 +203,13 @@ def bank_is_lost(chain, bank, foreign):
                                 else line for line in kind.read_text().splitlines(True)))
     chain.stop("bank")
     open_api(chain)
-    Caller(chain, "first", bank.acknowledged).push("gone", make_pdf("gone"))
+    RecordPusher(chain, "first", bank.acknowledged).push("gone", make_pdf("gone"))
     gone = bank.acknowledged.popitem()[0]
     back_up_under_load(chain, bank)
     destroy_loan(chain, office, gone)
-    middle = bank.next_segment()
-    bank.lose_under_load(PUSHES, bank.lose_server, bank.lose_bank)
-    bank.check_refused("from before the destruction, without its journal", "backup_void")
+    middle = bank.finish_wal_segment()
+    bank.fail_while_pushing(PUSHES, bank.destroy_database_server, bank.kill_and_delete_bank)
+    bank.check_restore_refused("from before the destruction, without its journal", "backup_void")
     damaged_wal(bank, middle, foreign)
     check("the loan stays destroyed", f"{gone}: 已依法销毁" in come_back(bank))
     bank_alone_is_lost(chain, bank)
@@ -221,11 +223,11 @@ def bank_is_lost(chain, bank, foreign):
 def file_until_gone(filer, receipts):
     with contextlib.suppress(OSError, http.client.HTTPException):
         for n in itertools.count():
-            receipts[f"J{n}"] = filer.post(suit(f"J{n}"))[0]["status"]["receipt"]
+            receipts[f"J{n}"] = filer.post(build_filing(f"J{n}"))[0]["status"]["receipt"]
 
 
 def court_is_lost(chain, court):
-    filer, receipts = chain.open_court(), {}
+    filer, receipts = chain.start_platform(), {}
     backup = court.back_up("court", "backup", "--config", court.config)
     scan = make_pdf("scan", LARGE)
     for at in (0, LARGE // 2):
@@ -234,7 +236,7 @@ def court_is_lost(chain, court):
     filing.start()
     check("court: suits are filed", until(lambda: len(receipts) >= 20))
     chain.kill("court")
-    court.lose_server()
+    court.destroy_database_server()
     filing.join()
     shutil.rmtree(chain.place / "platform")
     chain.place = chain.folder / "new-court"  # The witness has its folder beside the platform's.
@@ -242,8 +244,8 @@ def court_is_lost(chain, court):
     done = court.restore(backup, chain.place, "--journal", court.far)
     check("court: restored", "已全部重放" in done.stdout, said(done))
     court.start_restored_server(chain.place)
-    run("keepers", "recover", "--court", "--config", court.config, "--key", court.key("k1"))
-    filer = chain.open_court()
+    run("keepers", "recover", "--court", "--config", court.config, "--key", court.key_path("k1"))
+    filer = chain.start_platform()
     check(f"court: {len(receipts)} filings are there with their receipts",
           {r: filer.get(f"/v1/filings/{r}")[2].get("receipt") for r in receipts} == receipts)
     answer = filer.put(scan[:1], len(scan), 0, sm3(scan))
@@ -256,11 +258,11 @@ def court_is_lost(chain, court):
 
 
 def main():
-    with Platform() as chain, \
-            PostgresService(chain, "bank", chain.chain / "bank/config.yaml") as bank:
+    with CourtPlatform() as chain, \
+            ServiceOnPostgres(chain, "bank", chain.chain / "bank/config.yaml") as bank:
         set_up(bank)
         chain.start_all()
-        with PostgresService(chain, "court", chain.place / "platform.yaml") as court:
+        with ServiceOnPostgres(chain, "court", chain.place / "platform.yaml") as court:
             set_up(court)
             court_is_lost(chain, court)
         bank_is_lost(chain, bank, min(court.wal.glob("?" * 24)))

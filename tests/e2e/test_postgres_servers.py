@@ -11,9 +11,9 @@ from support.destruction import said
 from support.evidence_client import repayment
 from support.large import post
 from support.object_stores import set_rows
-from support.recovery.backups import make_key
+from support.recovery.backups import make_backup_key
 from support.services.postgres_proxies import (
-    HANGS_UP, OPEN_GAUSS, PLAIN, REFUSES_LOGIN, Pooler, Proxy)
+    HANGS_UP, OPEN_GAUSS, PLAIN, REFUSES_LOGIN, FaultyPostgresProxy, TransactionPooler)
 from support.waiting import until
 
 import postgres
@@ -47,7 +47,7 @@ class Bank:
 
 
 def check_transaction_timeout(bank):
-    proxy = Proxy(bank.server)
+    proxy = FaultyPostgresProxy(bank.server)
     proxy.meddle = lambda _, sent: sent.replace(b"transaction_timeout", STAND_IN.encode())
     bank.server.sql(DEMAND_NO_TIMEOUT, "bank")
     bank.name_hosts(proxy)
@@ -59,7 +59,7 @@ def check_transaction_timeout(bank):
 
 
 def check_stall(bank):
-    proxy, seen = Proxy(bank.server), set()
+    proxy, seen = FaultyPostgresProxy(bank.server), set()
 
     def stall(client, sent):
         if b"SET tcp_user_timeout = 0" in sent:
@@ -80,13 +80,14 @@ def check_stall(bank):
           done.returncode == 0 and "stalled" in seen, (done, seen))
     check("and the server is told to wait for us likewise", "lifted" in seen)
     if done.returncode != 0:
-        bank.name_hosts(Proxy(bank.server))
+        bank.name_hosts(FaultyPostgresProxy(bank.server))
         bank.run("database", "move", "--to", "postgres")
 
 
 def check_first_hosts(bank):
-    good = Proxy(bank.server)
-    bad = [Proxy(bank.server, answer) for answer in (HANGS_UP, REFUSES_LOGIN, OPEN_GAUSS)]
+    good = FaultyPostgresProxy(bank.server)
+    bad = [FaultyPostgresProxy(bank.server, answer)
+           for answer in (HANGS_UP, REFUSES_LOGIN, OPEN_GAUSS)]
     kinds = ("hangs up", "refuses the login", "is of another make")
     for front, what in zip(bad, kinds, strict=True):
         bank.name_hosts(front, good)
@@ -103,7 +104,7 @@ def check_first_hosts(bank):
 
 
 def check_pooler(bank):
-    pooler = Pooler(bank.server)
+    pooler = TransactionPooler(bank.server)
     bank.name_hosts(pooler)
     done = run("check-config", bank.config)
     check("check-config finds a pooler in transaction mode",
@@ -114,10 +115,10 @@ def check_pooler(bank):
 
 
 def check_failover(bank):
-    first, second = Proxy(bank.server), Proxy(bank.server)
+    first, second = FaultyPostgresProxy(bank.server), FaultyPostgresProxy(bank.server)
     bank.name_hosts(first, second)
     bank.chain.start_all()
-    first.fail(HANGS_UP)
+    first.cut_connections(HANGS_UP)
     until(lambda: bank.push("A") in (200, 201))
     check("a running bank goes on at the next host",
           bank.chain.status()["database"]["primary"] == second.host, bank.chain.status())
@@ -125,7 +126,7 @@ def check_failover(bank):
     check("and is backed up from there", done.returncode == 0, done)
     check_receiver(bank, first, second)
     first.answer = None
-    second.fail(None)
+    second.cut_connections(None)
     until(lambda: bank.push("B") in (200, 201))
     check("after a lost connection the last primary is tried first",
           bank.chain.status()["database"]["primary"] == second.host, bank.chain.status())
@@ -149,7 +150,7 @@ def main():
         bank = Bank(chain, server)
         server.create_database("bank")
         server.sql("ALTER ROLE guzheng REPLICATION")
-        set_rows(bank.config, backup_keys=f'["{make_key(chain, "safe")}"]')
+        set_rows(bank.config, backup_keys=f'["{make_backup_key(chain, "safe")}"]')
         chain.start_all()
         chain.submit(chain.batch(loans=5)[0])
         chain.stop("bank")

@@ -6,14 +6,14 @@ import subprocess
 from datetime import UTC, date, datetime, timedelta
 from itertools import count
 
-from support.bank.case_commands import Desk
+from support.bank.case_commands import CaseCommands
 from support.consortium import Checks, Consortium, free_ports
 from support.destruction import Office, order
 from support.evidence_client import Api
-from support.loans.scripted_loan import Staff
-from support.suits.defendant_phones import Phone
+from support.loans.scripted_loan import StaffClient
+from support.suits.defendant_phone_checks import DefendantPhone
 from support.waiting import until
-from support.year.simulation import add_lines, set_clock
+from support.year.simulation import append_lines, set_simulated_date
 
 from add_borrowers import parties
 from agreements import PERSONAL_CREDIT
@@ -39,13 +39,13 @@ def text_of(pdf):
 class PrivacySetup:
     def __init__(self, chain):
         self.chain, self.office, self.numbers = chain, Office(chain, check), count()
-        desk, port = Desk(chain), free_ports(1)
+        desk, port = CaseCommands(chain), free_ports(1)
         self.office.operators()
-        add_lines(desk.config, f"pages_port: {port}")
+        append_lines(desk.config, f"pages_port: {port}")
         desk.set_up()
-        self.officer, self.protection, self.chief = (
-            Staff(port, desk.config, role, role) for role in ("officer", "protection", "chief"))
-        self.far = Staff(port, desk.config, "far", "officer", "别处支行")
+        self.officer, self.protection, self.chief = (StaffClient(port, desk.config, role, role)
+                                                     for role in ("officer", "protection", "chief"))
+        self.far = StaffClient(port, desk.config, "far", "officer", "别处支行")
         for person in (self.officer, self.protection, self.chief, self.far):
             person.sign_in()
         self.today = date.fromisoformat(self.officer.ask("session")["today"])
@@ -53,7 +53,7 @@ class PrivacySetup:
         self.contract = next(row["合同编号"] for row in rows if row["当事人类型"] == "保证人")
         rows.sort(key=lambda row: row["合同编号"] != self.contract)
         self.phone, self.guarantor, self.stranger = (
-            Phone(desk, port, row["证件号码"]) for row in rows[:3])
+            DefendantPhone(desk, port, row["证件号码"]) for row in rows[:3])
         self.id = until(lambda: self.guarantor.ask("consents")["loans"])[0]["id"]
         self.path, self.data = f"loans/{self.id}/consents", f"loans/{self.id}/data"
 
@@ -96,7 +96,7 @@ class PrivacySetup:
 
     def restart_in(self, days):
         self.chain.stop_all()
-        set_clock(self.day(days))
+        set_simulated_date(self.day(days))
         self.chain.start_all()
         self.protection.sign_in()
         self.phone.sign_in()

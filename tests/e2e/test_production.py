@@ -27,16 +27,17 @@ from pathlib import Path
 from support.consortium import PROGRAM, ROOT, SKIPPED, Checks, free_ports
 from support.evidence_client import contract, repayment
 from support.install import debian_hosts
-from support.install.manual import PRODUCTION, read_manual
-from support.install.manual_reader import HOME, PASSWORD, CoreBankingSystem, Reader, packaged_pages
+from support.install.manual_runner import (
+    HOME, PASSWORD, ManualRunner, MockCoreBankingSystem, extract_packaged_manuals)
+from support.install.manual_steps import PRODUCTION, read_manual_steps
 from support.install.new_consortium import BANK
 from support.install.production_site import (
     ADDRESSES, CONTROLS, DATABASES, MACHINES, NAMES, NET, NODES, PAGES, PROGRAM_PACKAGES, PUBLIC,
-    ROLES, SERVER_PACKAGES, Site, install)
-from support.install.two_releases import Releases
-from support.loans.fixtures import write_portfolio
-from support.object_stores import Moto
-from support.recovery.outage_load import Callers
+    ROLES, SERVER_PACKAGES, ProductionSite, install_from_manuals)
+from support.install.two_releases import SignedReleases
+from support.loans.generated_loans import write_loan_portfolio
+from support.object_stores import MotoStore
+from support.recovery.database_outage import RetryingClients
 from support.waiting import until
 
 BUILD = Path(PROGRAM).resolve().parent
@@ -95,7 +96,7 @@ class CaseSystem:
 
     def __init__(self, work):
         self.port, folder = free_ports(1), work / "portfolio"
-        write_portfolio(folder, 1, "--originals", "none")
+        write_loan_portfolio(folder, 1, "--originals", "none")
         (folder / "behaviour.json").write_text(json.dumps({
             "settings": {"court_step_s": 0},
             "faults": [{"do": "drop_answer", "system": "cases", "at": "POST", "skip": 1}]}))
@@ -115,7 +116,7 @@ class Suits:
 
     def __init__(self, site):
         self.site, self.accepted, self.filed = site, [site.values["reference"]], []
-        bank = site.active("bank")
+        bank = site.active_machine_name("bank")
         said = site.run(bank, "guzheng case draft --all --user yu").stdout
         self.approved = re.findall(r"已起草  (\S+)", said)
         assert len(self.approved) > 5, said
@@ -125,7 +126,7 @@ class Suits:
         self.finish_filing()
 
     def repeat(self, role, command):
-        until(lambda: self.site.run(self.site.active(role), command),
+        until(lambda: self.site.run(self.site.active_machine_name(role), command),
               lambda done: done.returncode == 0)
 
     def accept(self):
@@ -149,13 +150,13 @@ class Suits:
         """The officer cannot know how far it came, and files it again."""
         for reference in self.filed:
             until(lambda r=reference: self.site.run(
-                self.site.active("bank"), f"guzheng case file {r} --user yu;"
+                self.site.active_machine_name("bank"), f"guzheng case file {r} --user yu;"
                 f" echo {PASSWORD} | guzheng case status {r} --user yu").stdout,
                 lambda said: "法院已收件" in said)
 
     def check_once(self, cases):
         self.accept()
-        site, bank = self.site, self.site.active("bank")
+        site, bank = self.site, self.site.active_machine_name("bank")
         numbers = [until(lambda r=r: re.search(
             r"（\d+）\S+民初\d+号", site.run(bank, f"guzheng case status {r} --user yu").stdout))[0]
             for r in self.accepted]
@@ -169,13 +170,14 @@ class Suits:
 class Campaign:
     def __init__(self, site):
         self.site, self.suits = site, Suits(site)
-        self.core = CoreBankingSystem(site.tls, NAMES["push.bank.example"])
+        self.core = MockCoreBankingSystem(site.tls, NAMES["push.bank.example"])
         self.repayments_before = int(site.sql("bank", COUNT_REPAYMENTS))
         self.doomed, self.spared = (self.record(contract(name, matter=name, fields={
             **contract(name)["fields"], "contract_no": name})) for name in ("HT-1", "HT-2"))
         sends = {"intake": lambda number: self.push(repayment(number, f"HT-{number}")),
                  **{f"{role} pages": Browser(site, role).look for role in ROLES}}
-        self.load = {name: Callers(or_away(send), 1, PAUSE_S) for name, send in sends.items()}
+        self.load = {name: RetryingClients(or_away(send), 1, PAUSE_S)
+                     for name, send in sends.items()}
 
     def ask(self, path, item=None):
         with contextlib.closing(self.core.connect()) as link:
@@ -194,7 +196,7 @@ class Campaign:
 
     def destroy_loan(self):
         """While the standby waits."""
-        site, bank = self.site, self.site.active("bank")
+        site, bank = self.site, self.site.active_machine_name("bank")
         which = f"WHERE uuid = '{self.doomed}'"
         handle = site.sql("bank", "SELECT handle FROM business.matter WHERE id ="
                           f" (SELECT matter_id FROM business.record {which})")
@@ -203,9 +205,10 @@ class Campaign:
             "reason": "保存期限届满", "ground": "个人信息保护法第四十七条",
             "retention_until": "2026-01-01", "no_legal_hold": True, "no_open_grievance": True},
             ensure_ascii=False) + "\n")
-        site.carry(site.work / "order.json", bank, f"{HOME}/order.json")
+        site.copy_to_host(site.work / "order.json", bank, f"{HOME}/order.json")
         for name in "op.a", "op.b":
-            site.carry(site.own_file("bank-control", f"{name}.pem"), bank, f"{HOME}/{name}.pem")
+            site.copy_to_host(site.root_home_path("bank-control", f"{name}.pem"), bank,
+                              f"{HOME}/{name}.pem")
             site.must_run(bank, f"guzheng sign-order --suite gm --name {name} --key {name}.pem"
                           " order.json")
         shift = f"UPDATE business.record SET received_ms = received_ms %s {TWO_DAYS_MS} {which}"
@@ -214,7 +217,7 @@ class Campaign:
         site.sql("bank", shift % "+")
 
     def check_destroyed(self):
-        bank = self.site.active("bank")
+        bank = self.site.active_machine_name("bank")
         doomed, spared = (self.site.run(bank, f"guzheng certificate --all {record}")
                           for record in (self.doomed, self.spared))
         check(f"on {bank} the destroyed loan stays destroyed, and another can be read",
@@ -225,8 +228,8 @@ class Campaign:
         """Returns the active machines and the primaries, once nothing is missing."""
         site = self.site
         self.suits.finish_filing()
-        primaries = [site.primary(role) for role in ROLES]
-        active = [site.active(role) for role in ROLES]
+        primaries = [site.primary_database_host(role) for role in ROLES]
+        active = [site.active_machine_name(role) for role in ROLES]
         self.suits.accept()
         self.suits.begin_filing(active[0])
         self.began = time.monotonic()
@@ -234,15 +237,16 @@ class Campaign:
 
     def report(self, fault):
         for callers in self.load.values():
-            callers.go_on(1)
-        print(f"away {fault}:", ", ".join(f"{name} {callers.longest_gap_s(self.began):.1f} s"
-                                          for name, callers in self.load.items()), flush=True)
+            callers.wait_for_acknowledgements(1)
+        print(f"away {fault}:",
+              ", ".join(f"{name} {callers.longest_acknowledgement_gap_s(self.began):.1f} s"
+                        for name, callers in self.load.items()), flush=True)
 
     @contextlib.contextmanager
     def without(self, names):
         lost = [self.site.hosts[name] for name in names]
         for host in lost:
-            host.unplug()
+            host.disconnect_network()
         for host in lost:
             host.power_off()
         yield
@@ -251,13 +255,13 @@ class Campaign:
 
     def upgrade(self, reader):
         site = self.site
-        site.bring_release(site.releases.second)
-        reader.go_on("upgrade.yml")
+        site.distribute_release(site.releases.second)
+        reader.run_steps("upgrade.yml")
         active = self.prepare_fault()[0]
-        reader.go_on("恢复")
+        reader.run_steps("恢复")
         self.report("at the handover")
         check("the standbys have taken over",
-              all(site.active(role) not in active for role in ROLES))
+              all(site.active_machine_name(role) not in active for role in ROLES))
         for name in *NODES, *MACHINES["bank"], *MACHINES["court"]:
             done = site.run(name, "guzheng version", "root")
             check(f"{name} runs the new version",
@@ -267,7 +271,7 @@ class Campaign:
         with self.without(self.prepare_fault()[0]):
             self.report("without the active machines (target 30 s)")
         for role in ROLES:
-            said = self.site.run(self.site.active(role),
+            said = self.site.run(self.site.active_machine_name(role),
                                  f"guzheng alarm list --config {role}/config.yaml").stdout
             check(f"{role}: the takeover has raised an alarm", "unplanned_takeover" in said, said)
 
@@ -278,7 +282,8 @@ class Campaign:
         self.report("with the active processes frozen (target 30 s)")
         for name, role in frozen.items():
             site.must_run(name, f"systemctl kill -s CONT guzheng-{role}", "root")
-            check(f"{name} wakes, exits and returns as the standby", site.active(role) != name
+            check(f"{name} wakes, exits and returns as the standby",
+                  site.active_machine_name(role) != name
                   and "has taken over" in site.must_run(name, f"journalctl -u guzheng-{role}",
                                                         "root"))
 
@@ -286,7 +291,8 @@ class Campaign:
         active, primaries = self.prepare_fault()
         with self.without(primaries):
             self.report("without the primaries (target 60 s)")
-            check("which deposes nobody", [self.site.active(role) for role in ROLES] == active)
+            check("which deposes nobody",
+                  [self.site.active_machine_name(role) for role in ROLES] == active)
 
     def lose_both(self):
         active, primaries = self.prepare_fault()
@@ -304,7 +310,8 @@ class Campaign:
               lambda done: done.returncode == 0)
 
     def lose_journals(self):
-        site, folders = self.site, [self.site.storage(role, f"journal/{role}") for role in ROLES]
+        site, folders = self.site, [self.site.network_storage_path(role, f"journal/{role}")
+                                    for role in ROLES]
         self.prepare_fault()
         with self.without([f"{role}-journal" for role in ROLES]):
             for folder in folders:
@@ -312,7 +319,7 @@ class Campaign:
             self.record(repayment("journal", "HT-journal"))
             for role in ROLES:
                 check(f"{role}: people sign in without the journal", Browser(site, role).look(0)[1])
-            until(lambda: site.run(site.active("bank"), "guzheng alarm list").stdout,
+            until(lambda: site.run(site.active_machine_name("bank"), "guzheng alarm list").stdout,
                   lambda said: "journal_away" in said)
             self.report("without the journals' hosts and disks")
             for folder in folders:
@@ -321,7 +328,7 @@ class Campaign:
     def lose_shared_folders(self, restore):
         self.prepare_fault()
         for role in ROLES:
-            shutil.rmtree(self.site.storage(role, f"shared/{role}"))
+            shutil.rmtree(self.site.network_storage_path(role, f"shared/{role}"))
         restore(ROLES)
         self.report("without the shared folders, until the playbooks have restored them")
 
@@ -330,11 +337,12 @@ class Campaign:
         site = self.site
         self.prepare_fault()
         for name in "bank", "bank-db1":
-            site.hosts[name].lose()
+            site.hosts[name].destroy()
             site.add_host(name)
-        code, _, said = site.play("bank-control", "install.yml")
+        code, _, said = site.run_playbook("bank-control", "install.yml")
         check("a new application machine and a new database host join as standbys", code == 0
-              and site.active("bank") == "bank2" and site.primary("bank") != "bank-db1", said)
+              and site.active_machine_name("bank") == "bank2"
+              and site.primary_database_host("bank") != "bank-db1", said)
         self.report("while an application machine and a database host are replaced")
 
     def lose_bank(self, restore):
@@ -343,16 +351,16 @@ class Campaign:
         until(lambda: site.sql("bank", f"SELECT flush_lsn >= '{position}' FROM pg_stat_replication"
                                " WHERE application_name = 'guzheng_journal'") == "t")
         for name in MACHINES["bank"] + DATABASES["bank"]:
-            site.hosts[name].lose()
+            site.hosts[name].destroy()
         for part in "shared", "identity":
-            shutil.rmtree(site.storage("bank", f"{part}/bank"))
+            shutil.rmtree(site.network_storage_path("bank", f"{part}/bank"))
         for name in MACHINES["bank"] + DATABASES["bank"]:
             site.add_host(name)
-        code, _, said = site.play("bank-control", "install.yml")
+        code, _, said = site.run_playbook("bank-control", "install.yml")
         check("install.yml does not begin anew", code != 0 and "restore.yml" in said, said)
         restore(["bank"])
         self.record(repayment("restored", "HT-restored"))
-        check("the restored bank has all acknowledged records", not self.core.missing())
+        check("the restored bank has all acknowledged records", not self.core.missing_records())
 
     def check_outcome(self):
         site = self.site
@@ -360,34 +368,34 @@ class Campaign:
             check(f"{name}: no refusal, and nobody was signed out",
                   callers.stop() and callers.statuses <= {200, *AWAY}, callers.statuses)
         pushed = self.core.acknowledged = self.load["intake"].acknowledged
-        until(self.core.missing, lambda lost: not lost)
+        until(self.core.missing_records, lambda lost: not lost)
         stored = int(site.sql("bank", COUNT_REPAYMENTS)) - self.repayments_before
         check(f"all {len(pushed)} acknowledged records are cosigned, and none is doubled",
               stored == len(pushed) + len(NODES) + 1, stored)
-        done = site.run(site.active("bank"), "guzheng reconcile")
+        done = site.run(site.active_machine_name("bank"), "guzheng reconcile")
         check("database, originals and chain agree", done.returncode == 0, done.stdout)
         check("no node suspects a stolen key",
-              not any(site.home(name, "node/data/stopped").exists() for name in NODES))
+              not any(site.path_in_home(name, "node/data/stopped").exists() for name in NODES))
 
 
 def check_playbooks(site):
     for control in CONTROLS:
-        code, changes, said = site.play(control, "install.yml")
+        code, changes, said = site.run_playbook(control, "install.yml")
         check(f"{control}: another run changes nothing", (code, changes) == (0, 0), said)
     done = site.run("node3", "guzheng court backup check")
     check("the single machine runs its platform and has a good backup", done.returncode == 0, done)
     for role in ROLES:
         keys = [path.name for part in ("shared", "identity")
-                for path in site.storage(role, part).rglob("*master.key")]
+                for path in site.network_storage_path(role, part).rglob("*master.key")]
         check(f"{role}: each master key has its own mount",
               keys == ["master.key", "identity-master.key"], keys)
-    active = site.active("bank")
-    before = site.home(active, "bank/config.yaml").read_text()
+    active = site.active_machine_name("bank")
+    before = site.path_in_home(active, "bank/config.yaml").read_text()
     site.edit_inventory("bank-control", settings={"files_in_by": "soon"})
-    code, _, said = site.play("bank-control", "configure.yml")
+    code, _, said = site.run_playbook("bank-control", "configure.yml")
     check("a faulty setting is refused, and changes nothing", code != 0 and "files_in_by" in said
-          and site.active("bank") == active and all(
-              site.home(name, "bank/config.yaml").read_text() == before
+          and site.active_machine_name("bank") == active and all(
+              site.path_in_home(name, "bank/config.yaml").read_text() == before
               for name in MACHINES["bank"]), said)
     site.edit_inventory("bank-control", settings={"files_in_by": None})
 
@@ -395,7 +403,7 @@ def check_playbooks(site):
 def suffer_faults(reader, site, cases):
     def restore(roles):
         for step in reader.steps:
-            reader.play(step, [f"{role}-control" for role in roles])
+            reader.run_step(step, [f"{role}-control" for role in roles])
 
     campaign = Campaign(site)
     campaign.upgrade(reader)
@@ -420,28 +428,29 @@ def suffer_faults(reader, site, cases):
 
 
 def main():
-    if reason := debian_hosts.unavailable_reason():
+    if reason := debian_hosts.why_hosts_cannot_run():
         print("skipped:", reason)
         sys.exit(SKIPPED)
-    Moto.install()  # nothing can be installed from the hosts' network
+    MotoStore.install()  # nothing can be installed from the hosts' network
     with contextlib.ExitStack() as stack:
         work = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="guzheng-production-")))
-        releases = Releases(BUILD, work)
+        releases = SignedReleases(BUILD, work)
         if not (BUILD / "bin/cometbft").exists():
             print("skipped: the package has no engine")
             sys.exit(SKIPPED)
         for place in "servers", "programs":
             (BUILD / place).mkdir(exist_ok=True)
-        server_image = debian_hosts.make_image(BUILD / "servers", SERVER_PACKAGES)
-        image = debian_hosts.make_image(BUILD / "programs",
-                                        f"{PROGRAM_PACKAGES}, {releases.depends}")
-        network = stack.enter_context(debian_hosts.Network(image, NET, NAMES))
-        store, cases = stack.enter_context(Moto()), CaseSystem(work)
+        server_image = debian_hosts.build_debian_image(BUILD / "servers", SERVER_PACKAGES)
+        image = debian_hosts.build_debian_image(BUILD / "programs",
+                                                f"{PROGRAM_PACKAGES}, {releases.depends}")
+        network = stack.enter_context(debian_hosts.HostNetwork(image, NET, NAMES))
+        store, cases = stack.enter_context(MotoStore()), CaseSystem(work)
         stack.callback(cases.process.kill)
-        site = Site(network, server_image, releases, work)
-        stack.callback(site.open_gateway(store.port, cases.port).kill)
-        reader = Reader(site, read_manual(packaged_pages(releases, work), PRODUCTION), check)
-        install(reader, site, store)
+        site = ProductionSite(network, server_image, releases, work)
+        stack.callback(site.start_nginx_gateway(store.port, cases.port).kill)
+        reader = ManualRunner(site, read_manual_steps(extract_packaged_manuals(releases, work),
+                                                      PRODUCTION), check)
+        install_from_manuals(reader, site, store)
         check_playbooks(site)
         suffer_faults(reader, site, cases)
     check.finish()

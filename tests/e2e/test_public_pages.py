@@ -15,10 +15,10 @@ import threading
 from concurrent.futures import ThreadPoolExecutor
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
-from support.bank.case_commands import run_with_input
-from support.callers import Gateway
+from support.bank.case_commands import run_with_stdin
+from support.callers import NginxGateway
 from support.consortium import Checks, free_ports, run
-from support.install.new_consortium import NewConsortium, must
+from support.install.new_consortium import InstalledConsortium, must_run_guzheng
 from support.object_stores import set_rows
 from support.page_client import PageClient
 from support.waiting import PATIENCE_S, is_listening, until
@@ -67,7 +67,7 @@ def check_settings(config):
 def check_listener(config, staff_port, port):
     operator = ["operator", "--name", "ren", "--person", "任", "--branch", "云汀分行"]
     for typing, role in (PASSWORD, operator), (f"{NUMBER}\n{PASSWORD}", ["borrower"]):
-        made = run_with_input(typing, "account", "add", "--config", config, "--by", "test",
+        made = run_with_stdin(typing, "account", "add", "--config", config, "--by", "test",
                               "--role", *role)
         assert made.returncode == 0, made
     staff, phone = PageClient(staff_port), PageClient(port, "phone")
@@ -112,7 +112,7 @@ class Nginx:
         self.port, self.host, self.is_balanced = free_ports(1), host, is_balanced
         self.context, folder = ssl.create_default_context(cafile=tls.ca), tls.folder
         balancers = ["--balancer", "127.0.1.0/30", "--balancer", BALANCER] * is_balanced
-        text = must("gateway", "--listen", f"127.0.0.1:{self.port}", *balancers, config)
+        text = must_run_guzheng("gateway", "--listen", f"127.0.0.1:{self.port}", *balancers, config)
         text = re.sub(r"/etc/guzheng/tls|/var/log/nginx", str(folder), text)
         text = re.sub(r"rate=\d+r/s", "rate=1r/m", text)
         places = "".join(f"{kind}_temp_path {folder};"
@@ -163,7 +163,7 @@ def is_refusal(answer, status, other_way):
 def check_arguments(new):
     config = new.bank / "config.yaml"
     check("by default the gateway has a port of its own",
-          "listen 8443 ssl;" in must("gateway", config))
+          "listen 8443 ssl;" in must_run_guzheng("gateway", config))
     for status, words, *arguments in [
             (1, "工作台", "--listen", "443", config),
             (2, "--listen", "--listen", "0.0.0.0:443", config),
@@ -229,7 +229,7 @@ def check_without_process(nginx, behind, page, other_way):
 
 
 def check_gateways(new, customer_port):
-    tls, party_port = Gateway(new.folder / "tls"), free_ports(1)
+    tls, party_port = NginxGateway(new.folder / "tls"), free_ports(1)
     set_rows(new.platform / "config.yaml", party_port=party_port,
              party_url=f"https://{DEFENDANTS}/party")
     new.start("court")
@@ -237,7 +237,7 @@ def check_gateways(new, customer_port):
     for process, folder, host, behind, *told in [
             ("court", new.platform, DEFENDANTS, party_port, "/party", "纸质材料"),
             ("bank", new.bank, CUSTOMERS, customer_port, "/phone", "支行")]:
-        tls.certificate(host)
+        tls.issue_certificate(host)
         gateways = [Nginx(new, tls, folder / "config.yaml", host, is_balanced)
                     for is_balanced in (False, True)]
         for nginx in gateways:
@@ -252,9 +252,9 @@ def check_gateways(new, customer_port):
 
 
 def main():
-    with NewConsortium() as new:
+    with InstalledConsortium() as new:
         new.addresses["customers"] = f"https://{CUSTOMERS}"
-        new.create()
+        new.create_keys_and_chain()
         said = new.join()[0]
         config, port = new.bank / "config.yaml", free_ports(1)
         check("init-bank gives customers a port, and names the gateway's command",

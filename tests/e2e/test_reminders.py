@@ -4,24 +4,25 @@ and three starts of a bank in which two guarantors' periods run out."""
 import re
 from datetime import date
 
-from support.bank.reminding_bank import STAFF, Bank, set_clock
+from support.bank.reminding_bank import STAFF, RemindingBank, set_clock
 from support.consortium import Checks, Consortium, count, free_ports
-from support.loans.scripted_loan import ScriptedLoan, Staff, write_news
-from support.services.message_sinks import CHAT_SECRET, CHAT_TOKEN, MAIL_PASSWORD, MailSink
+from support.loans.scripted_loan import ScriptedLoan, StaffClient, export_new_events
+from support.services.message_sinks import CHAT_SECRET, CHAT_TOKEN, MAIL_PASSWORD, MockMailServer
 from support.waiting import until
 
 SECRETS = [MAIL_PASSWORD, CHAT_TOKEN, CHAT_SECRET]
 
 
 def check_trials(bank, check):
-    said = bank.trial()
+    said = bank.send_test_message()
     check("the trial reaches each mailbox and the chat", said[0] == 0 and len(bank.chat.texts) == 1
           and [m[1] for m in bank.mail.mails] == ["固证：测试消息"] * 3, (said, bank.mail.mails))
     no_mail = {"mail_url": "", "mail_to": ""}
     for kind in ("dingtalk", "feishu"):
-        said = bank.trial(**no_mail, chat_kind=kind, chat_url_file=kind, chat_secret_file="sign")
+        said = bank.send_test_message(**no_mail, chat_kind=kind, chat_url_file=kind,
+                                      chat_secret_file="sign")
         check(f"{kind} takes its body and signature", said[0] == 0, said)
-    relay = MailSink()
+    relay = MockMailServer()
     at_relay = {"mail_url": f"smtp://127.0.0.1:{relay.port}"}
     bank.mail.refused = {"feng@bank.example"}
     for words, changes in [
@@ -40,11 +41,11 @@ def check_trials(bank, check):
             ("pages_url", {"pages_url": ""}),
             ("remind_from 须为", {"remind_from": "'24:00'"}),
             ("未设置消息提醒", {**no_mail, "chat_url_file": ""})]:
-        status, text = bank.trial(**changes)
+        status, text = bank.send_test_message(**changes)
         check(f"the trial says: {words}",
               status == 1 and words in text and not any(s in text for s in SECRETS), text)
     check("no password goes in the clear", relay.sign_ins == 0 and not relay.mails)
-    said = bank.trial(**at_relay, mail_user="", mail_password_file="")
+    said = bank.send_test_message(**at_relay, mail_user="", mail_password_file="")
     check("a relay on this machine needs neither", said[0] == 0 and len(relay.mails) == 3, said)
     bank.mail.refused = set()
     bank.mail.mails.clear()
@@ -56,23 +57,23 @@ def check_days(bank, yu, check):
     terms = [(date(2025, 12, 16), 6), (date(2026, 1, 13), 6), (date(2026, 1, 5), 36)]
     loans = [ScriptedLoan(n, signed, 3, {"mode": "joint", "months": months})
              for n, (signed, months) in enumerate(terms)]
-    write_news(loans, bank.folder / "news", date(2026, 9, 15))
+    export_new_events(loans, bank.folder / "news", date(2026, 9, 15))
     bank.configure()
-    bank.restart("2026-09-15T07:00")
+    bank.restart_at("2026-09-15T07:00")
     assert count(bank.chain.submit(bank.folder / "news"), "refused") == 0
     yu.sign_in()
-    until(lambda: sum(d["code"] == "guarantee" for d in yu.todos()) == 2)
-    check("nobody is told before nine", bank.take(0) == {})
+    until(lambda: sum(d["code"] == "guarantee" for d in yu.todo_items()) == 2)
+    check("nobody is told before nine", bank.collect_messages(0) == {})
 
     bank.chat.refuses = True
-    bank.restart("2026-09-15T09:00")
+    bank.restart_at("2026-09-15T09:00")
     until(lambda: len(re.findall("reminders not sent.*93000", bank.chain.log("bank"))) >= 2)
     check("a refusal inside a 200 is an alarm",
           re.search(r"alarm.*not sent.*93000", bank.chain.log("bank")), bank.chain.log("bank"))
     bank.chat.busy_code = lambda _: 45009
     until(lambda: re.search("alarm reminders not sent.*45009", bank.chain.log("bank")))
     bank.chat.refuses, bank.chat.busy_code = False, lambda _: None
-    told = bank.take(2)
+    told = bank.collect_messages(2)
     check("one digest to who drafts and reaches the loans, and one to the chat",
           set(told) == {"yu", "chat"} and told["yu"] == told["chat"], told)
     links = re.findall(r"：保证期间，(\S+?)（.*\nhttps://suits.example/loans/(.*)\?right=guarantee",
@@ -81,20 +82,20 @@ def check_days(bank, yu, check):
     check("with day and link of each", links == [("2026年9月16日", shown["2026-09-16"]),
                                                  ("2026年10月13日", shown["2026-10-13"])], told)
     check("without names, numbers or sums",
-          not [s for loan in loans for s in loan.secrets() if s in told["yu"]])
+          not [s for loan in loans for s in loan.personal_data() if s in told["yu"]])
 
-    bank.restart("2026-09-15T10:00")
-    told = bank.take(1)
+    bank.restart_at("2026-09-15T10:00")
+    told = bank.collect_messages(1)
     check("after a restart only the reviewer is told, and only of the red one",
           set(told) == {"feng"} and "1 项期限" in told["feng"] and "9月16日" in told["feng"], told)
     yu.ask("today/seen", {"duties": "all", "keys": [d["key"] for d in fresh_duties(yu)]})
-    bank.restart("2026-09-16T09:30")
-    check("after a look the next morning is quiet", bank.take(0) == {})
-    bank.damage_loan(shown["2026-10-13"])
+    bank.restart_at("2026-09-16T09:30")
+    check("after a look the next morning is quiet", bank.collect_messages(0) == {})
+    bank.corrupt_stored_loan(shown["2026-10-13"])
     once = iter([45033])
     bank.chat.busy_code = lambda text: not text.startswith("固证告警") and next(once, None)
-    bank.restart("2026-09-16T14:00")
-    told = bank.take(4)
+    bank.restart_at("2026-09-16T14:00")
+    told = bank.collect_messages(4)
     said = [line for line in (bank.chain.folder / "bank.log").read_text("utf-8").splitlines()
             if "45033" in line]
     check("a chat that is busy once raises no alarm", len(said) == 1 and "alarm" not in said[0],
@@ -110,16 +111,16 @@ def check_days(bank, yu, check):
 
 def fresh_duties(yu):
     yu.sign_in()
-    return yu.todos()
+    return yu.todo_items()
 
 
 def main():
     check = Checks()
     set_clock("2026-09-15T06:00")
     with Consortium() as chain:
-        bank = Bank(chain)
+        bank = RemindingBank(chain)
         chain.start_all()
-        yu, *_ = [Staff(bank.port, bank.config, *row) for row in STAFF]
+        yu, *_ = [StaffClient(bank.port, bank.config, *row) for row in STAFF]
         check_trials(bank, check)
         check_days(bank, yu, check)
     check.finish()

@@ -6,12 +6,12 @@ import urllib.request
 
 from support.bank.case_commands import PASSWORDS
 from support.consortium import Checks, Consortium, free_ports
-from support.court.courts import file_all, filings
-from support.documents.small_files import png
-from support.loans.scripted_loan import SCAN, CourtStaff
+from support.court.court_services import file_and_accept_suits, filing_statuses
+from support.documents.minimal_files import png
+from support.loans.scripted_loan import SCAN, CourtStaffClient
 from support.robots.faulty_proxy import FaultyProxy
 from support.suits import motions
-from support.suits.settlements import Loan, SettlementSetup, text_of
+from support.suits.settlements import LoanToSettle, SettlementSetup, pdf_text
 from support.waiting import until
 
 check = Checks()
@@ -26,9 +26,9 @@ class OlderPlatform(FaultyProxy):
         self.court_port, self.is_upgraded = court_port, False
         super().__init__(free_ports(1), court_port)
 
-    def pass_on(self, asked, port):
+    def forward_with_fault(self, asked, port):
         if self.is_upgraded or asked.path != "/v1/policy":
-            super().pass_on(asked, port)
+            super().forward_with_fault(asked, port)
             return
         with urllib.request.urlopen(f"http://127.0.0.1:{port}/v1/policy") as answer:
             content = json.dumps({**json.load(answer), "capabilities": []}).encode()
@@ -43,15 +43,15 @@ class Suit:
     """A registered suit whose first defendant is served, and the staff of both sides."""
 
     def __init__(self, w):
-        self.w, self.loan = w, Loan(w, 0)
+        self.w, self.loan = w, LoanToSettle(w, 0)
         self.reference, self.case = self.loan.suit, f"cases/ccb.sd/{self.loan.suit}"
-        court = file_all(w.desk, w.courts, [self.reference])[self.reference]["court"]
-        self.clerk, self.judge = (CourtStaff(w.court_port, w.platform, role, role, court)
+        court = file_and_accept_suits(w.desk, w.courts, [self.reference])[self.reference]["court"]
+        self.clerk, self.judge = (CourtStaffClient(w.court_port, w.platform, role, role, court)
                                   for role in ("clerk", "judge"))
         for person in (self.clerk, self.judge):
             person.sign_in()
-        self.officer, self.reviewer = (motions.Staff(w.courts.pages_port, name, PASSWORDS[name])
-                                       for name in ("yu", "feng"))
+        self.officer, self.reviewer = (motions.BankStaffClient(
+            w.courts.pages_port, name, PASSWORDS[name]) for name in ("yu", "feng"))
         self.place = self.defendant()["place"]
         self.clerk.ask(f"{self.case}/docket", {"code": "served", "party": self.place})
 
@@ -59,7 +59,7 @@ class Suit:
         return self.judge.ask(f"{self.case}/defendants")["parties"][0]
 
     def papers(self):
-        course = self.officer.must(f"suits/{self.reference}/course")
+        course = self.officer.must_send(f"suits/{self.reference}/course")
         return course.get("defendant_papers", {}).get("papers", [])
 
     def responses(self):
@@ -69,25 +69,25 @@ class Suit:
     def forward(self, act, text="证明已还款", **paper):
         """Returns the paper's number, once the bank has its files."""
         path, before = f"{self.case}/defendants/{self.place}", len(self.responses())
-        number = self.clerk.ask(path, {"act": act, "on": self.w.day(0), "text": text, **paper},
-                                "paper/1", ("scan.png", png(str(paper))))["paper"]
+        number = self.clerk.ask(path, {"act": act, "on": self.w.date_in_days(0), "text": text,
+                                       **paper}, "paper/1", ("scan.png", png(str(paper))))["paper"]
         self.clerk.ask(path, {"act": "forward", "paper": number})
         until(lambda: len(self.responses()) > before
               and all(shown["statements"] for shown in self.papers() if "response" in shown))
         return number
 
     def strike_last(self, code):
-        docket = filings(self.w.desk)[self.reference]["docket"]
+        docket = filing_statuses(self.w.desk)[self.reference]["docket"]
         entry = max(i for i, e in enumerate(docket, 1)
                     if e["code"] == code and e["by"] != "platform")
         self.judge.ask(f"{self.case}/docket", {"code": "struck", "text": "已撤回", "entry": entry})
 
     def offer(self, kind):
-        offers = self.officer.must(f"suits/{self.reference}/motions")["offers"]
+        offers = self.officer.must_send(f"suits/{self.reference}/motions")["offers"]
         return next(offer for offer in offers if offer["kind"] == kind)
 
     def is_due(self):
-        return "response_due" in self.loan.todos()
+        return "response_due" in self.loan.officer_todos()
 
     def stances(self, number, relevance="认可", **more):
         answers = {"authenticity": "认可", "legality": "认可", "relevance": relevance, **more}
@@ -107,9 +107,10 @@ def check_on_paper(s):
           "窗口" in s.offer(OPINION)["act"]["says"], s.offer(OPINION))
     motion = motions.approve(s.officer, s.reviewer,
                              motions.draft(s.officer, s.reference, OPINION, **s.stances(number)))
-    sent = s.officer.send(motions.path_of(motion), {"act": "file", "version": motion["version"]})
+    sent = s.officer.send(motions.motion_api_path(motion),
+                          {"act": "file", "version": motion["version"]})
     check("it is not sent there", motion["is_for_counter"] and sent[0] == 409 and s.is_due(), sent)
-    motions.act(s.officer, motion, "counter", on=s.w.day(0), proof=SCAN)
+    motions.act(s.officer, motion, "counter", on=s.w.date_in_days(0), proof=SCAN)
     until(lambda: not s.is_due())
     check("the counter's receipt ends the task", s.responses() == [True]
           and "why" in s.offer(OPINION), s.papers())
@@ -122,21 +123,22 @@ def check_opinion(s):
     check("the form has only the open exhibit, and admits nothing by itself",
           len(form["fields"]) == 4 and "转账截图" in form["fields"][0]["heading"]
           and not any("known" in field for field in form["fields"]), form)
-    s.w.refuses("every point needs a stance", s.send_draft(OPINION), 400, "第1项真实性")
-    s.w.refuses("a denial needs reasons", s.send_draft(OPINION, **s.stances(first, "不认可")),
-                400, "第1项理由")
+    s.w.check_refused("every point needs a stance", s.send_draft(OPINION), 400, "第1项真实性")
+    s.w.check_refused("a denial needs reasons", s.send_draft(OPINION, **s.stances(first, "不认可")),
+                      400, "第1项理由")
     denied = s.stances(first, "不认可", reasons=f"{REASON}\n见还款明细")
     motion = motions.draft(s.officer, s.reference, OPINION, **denied)
     second = s.forward("hand_in", name="收据（盖章）：😀")
-    motion = s.officer.must(motions.path_of(motion))
+    motion = s.officer.must_send(motions.motion_api_path(motion))
     check("another exhibit outdates the draft", "被告证据" in motion.get("outdated", ""), motion)
     motion = motions.act(s.officer, motion, "draft", **denied, **s.stances(second))
     motion = motions.act(s.officer, motion, "submit")
-    own = s.officer.send(motions.path_of(motion), {"act": "approve", "version": motion["version"]})
+    own = s.officer.send(motions.motion_api_path(motion),
+                         {"act": "approve", "version": motion["version"]})
     check("its drafter cannot approve it", own[0] == 403, own)
     motion = motions.wait(s.officer, motions.act(s.reviewer, motion, "approve"),
                           lambda m: m["state"] != "sending")
-    text = text_of(s.officer.must(f"{motions.path_of(motion)}/papers/1"))
+    text = pdf_text(s.officer.must_send(f"{motions.motion_api_path(motion)}/papers/1"))
     check("the court takes the paper, which has one place for the seal",
           motion["state"] == "accepted" and text.count("盖章）：") == 1
           and f"关联性不认可。理由：{REASON}见还款明细2.对被告" in text, (motion, text))
@@ -156,7 +158,7 @@ def check_reply(s):
     s.judge.ask(f"{s.case}/docket", {"code": "jurisdiction_ruled", "party": s.place})
     until(lambda: not s.is_due())
     check("a ruling ends the task and the draft",
-          "outdated" in s.officer.must(motions.path_of(stale)))
+          "outdated" in s.officer.must_send(motions.motion_api_path(stale)))
     s.strike_last("jurisdiction_ruled")
     until(s.is_due)
     motion = motions.wait(s.officer, motions.approve(s.officer, s.reviewer, stale),
@@ -174,10 +176,10 @@ def check_other_ends(s):
     until(lambda: not s.is_due())
     check("an exhibit that is taken off the docket needs no opinion", "why" in s.offer(OPINION))
     s.forward("hand_in", name="对账单")
-    s.officer.must("filings/done",
-                   {"reference": s.reference, "filing": s.reference, "task": "response_due"})
-    s.clerk.ask(f"{s.case}/docket", {"code": "proof_due", "until": s.w.day(6)})
-    until(lambda: "proof" in s.loan.todos())
+    s.officer.must_send("filings/done",
+                        {"reference": s.reference, "filing": s.reference, "task": "response_due"})
+    s.clerk.ask(f"{s.case}/docket", {"code": "proof_due", "until": s.w.date_in_days(6)})
+    until(lambda: "proof" in s.loan.officer_todos())
     check("a task that the officer has closed stays closed, and he can still draft",
           not s.is_due() and "act" in s.offer(OPINION))
 

@@ -12,9 +12,9 @@ import threading
 import time
 from pathlib import Path
 
-from support.bank.case_commands import Desk, run_with_input
+from support.bank.case_commands import CaseCommands, run_with_stdin
 from support.consortium import COURTS, ROOT, Checks, Consortium, run
-from support.court.courts import PASSWORD, Courts, filings
+from support.court.court_services import PASSWORD, CourtServices, filing_statuses
 from support.waiting import until
 
 SOAK = bool(os.environ.get("GUZHENG_SOAK"))
@@ -42,7 +42,7 @@ sys.path.insert(0, sys.argv[0].rpartition('/')[0])
 runpy.run_path(sys.argv[0], run_name='__main__')"""
 
 
-class CasesBack(Courts):
+class CasesBack(CourtServices):
     """Whose case system goes by the clock of the others."""
 
     def start(self, name):
@@ -62,7 +62,7 @@ class RestoreSetup:
     """Bank, courts, platform and case system, with people who work at all of them."""
 
     def __init__(self, chain):
-        self.chain, self.courts, self.desk = chain, CasesBack(chain, 0), Desk(chain)
+        self.chain, self.courts, self.desk = chain, CasesBack(chain, 0), CaseCommands(chain)
         self.folders = {"bank": chain.chain / "bank", "court": self.courts.place / "platform"}
         self.judges = set()
 
@@ -97,7 +97,7 @@ class RestoreSetup:
 
     def until(self, is_so):
         """The statuses by reference, as soon as they are so."""
-        return until(lambda: filings(self.desk), is_so, seconds=SETTLED_S)
+        return until(lambda: filing_statuses(self.desk), is_so, seconds=SETTLED_S)
 
     def file(self, contract):
         _, answer = self.desk.ask("yu", "draft", contract)
@@ -110,8 +110,8 @@ class RestoreSetup:
     def register(self, contract):
         """A suit with its case number."""
         reference = self.file(contract)
-        court = filings(self.desk)[reference]["court"]
-        assert self.courts.clerk(court, "accept", reference)[0] == 0
+        court = filing_statuses(self.desk)[reference]["court"]
+        assert self.courts.run_as_clerk(court, "accept", reference)[0] == 0
         told = self.until(lambda told: "case_number" in told[reference])
         assert "case_number" in told[reference], told[reference]
         return reference
@@ -119,11 +119,11 @@ class RestoreSetup:
     def judge(self, court, *arguments):
         name = f"judge-{court[1:]}"
         if name not in self.judges:
-            run_with_input(PASSWORD, "court", "account", "add", "--config",
+            run_with_stdin(PASSWORD, "court", "account", "add", "--config",
                            self.courts.place / "platform.yaml", "--name", name, "--person", name,
                            "--branch", court, "--role", "judge", "--by", "test")
             self.judges.add(name)
-        done = run_with_input(PASSWORD, "court", *arguments, "--user", name, "--socket",
+        done = run_with_stdin(PASSWORD, "court", *arguments, "--user", name, "--socket",
                               self.courts.place / "court.sock")
         return done.returncode, done.stdout
 
@@ -136,7 +136,7 @@ class RestoreSetup:
         """A judge ends the suit with a ruling."""
         ruling = self.chain.folder / "ruling.pdf"
         ruling.write_bytes(PDF)
-        court = filings(self.desk)[reference]["court"]
+        court = filing_statuses(self.desk)[reference]["court"]
         status, said = self.judge(court, "deem-withdrawn", reference, "--ruling", ruling)
         assert status == 0, said
         self.until(lambda told: told[reference]["state"] == "deemed_withdrawn")
@@ -145,7 +145,7 @@ class RestoreSetup:
         """Statuses as the court has them; None where it has none."""
         found = {}
         for reference, status in told.items():
-            done, said = self.courts.clerk(status["court"], "show", reference)
+            done, said = self.courts.run_as_clerk(status["court"], "show", reference)
             found[reference] = json.loads(said)["status"] if done == 0 else None
         return found
 
@@ -161,7 +161,7 @@ def live(world, contracts):
     world.set_clock(0)
     world.end(first[1])
     first.append(world.register(contracts[3]))
-    return filings(world.desk)
+    return filing_statuses(world.desk)
 
 
 def kill_while_filing(world, contracts, rng):
@@ -206,15 +206,15 @@ def hand_in_again(world):
         _, answer = world.desk.ask("yu", "status")
         lost = [(suit["reference"], filing) for suit in answer["suits"] for filing in
                 suit["filings"] if any(t["task"] == "vanished" for t in filing["tasks"])]
-        told = filings(world.desk)
+        told = filing_statuses(world.desk)
         for suit in {suit for suit, _ in lost}:
             world.desk.ask("yu", "file", suit)
         waiting = [r for court in {s["court"] for s in told.values()}
                    for r in world.told_and_lost(court)]
         for reference in waiting:
-            world.courts.clerk(told[reference]["court"], "enter", reference)
+            world.courts.run_as_clerk(told[reference]["court"], "enter", reference)
             world.judge(told[reference]["court"], "enter", reference)
-        return not lost and not waiting and world.at_court(told) == filings(world.desk)
+        return not lost and not waiting and world.at_court(told) == filing_statuses(world.desk)
 
     until(repair, seconds=SETTLED_S)
 
@@ -243,7 +243,7 @@ def check_round(check, sides, age, rng):
         world.start()
         said = repair(world, sides)
         hand_in_again(world)
-        after = filings(world.desk)
+        after = filing_statuses(world.desk)
         check("what one side had is there again", all(
             r in after and what_counts(after[r]) == what_counts(before[r]) for r in kept),
             (said, {r: what_counts(s) for r, s in before.items()},

@@ -6,7 +6,7 @@ import json
 import shutil
 from datetime import datetime, timedelta
 
-from support.bank.filing_bank import Filer, tasks
+from support.bank.filing_bank import FilingBank, open_task_names
 from support.consortium import Checks, Consortium, run
 from support.court import mock_court
 from support.waiting import until
@@ -14,14 +14,14 @@ from support.waiting import until
 FEE = {"amount": "5200.00", "paid": "0.00", "due_by": "2027-01-04"}
 
 
-class Restored(Filer):
+class Restored(FilingBank):
     def file(self, contract):
         """The reference of a suit that the court has."""
         _, answer = self.ask("yu", "draft", contract)
         reference = answer["drafts"][0]["reference"]
         assert self.ask("feng", "approve", reference, "--confirm")[0] == 0
         assert self.ask("yu", "file", reference)[0] == 0
-        assert self.wait_state(reference, "filed")["state"] == "filed"
+        assert self.wait_for_filing_state(reference, "filed")["state"] == "filed"
         return reference
 
     def set_back(self, between):
@@ -63,7 +63,7 @@ class Restored(Filer):
         real, mock_court.now = mock_court.now, lambda: (
             datetime.now(mock_court.CHINA) + later).isoformat(timespec="milliseconds")
         with self.court.lock:
-            self.court.take(line, text, "")
+            self.court.store_filing(line, text, "")
         mock_court.now = real
 
 
@@ -81,9 +81,9 @@ def hold_one(desk, contract):
     _, answer = desk.ask("yu", "draft", contract)
     reference = answer["drafts"][0]["reference"]
     desk.ask("feng", "approve", reference, "--confirm")
-    desk.court.manners = ["defects"]
+    desk.court.faults = ["defects"]
     desk.ask("yu", "file", reference)
-    assert desk.wait_state(reference, "held")["state"] == "held"
+    assert desk.wait_for_filing_state(reference, "held")["state"] == "held"
     return reference
 
 
@@ -91,20 +91,21 @@ def file_more(desk, contracts, held):
     """A suit that waits for its fee, one that was supplemented, one that was withdrawn, and the one
     that was held, with better papers."""
     draft_anew(desk, contracts[6], held)
-    assert desk.wait_state(held, "filed")["state"] == "filed"
+    assert desk.wait_for_filing_state(held, "filed")["state"] == "filed"
     paid, mended, withdrawn = (desk.file(contract) for contract in contracts[:3])
-    desk.court.move(paid, "accepted", case_number="（2026）鲁9902民初1号", fee=FEE)
-    desk.court.move(mended, "supplement_due", supplement={"due_by": "2027-01-04", "reasons": [
-        {"pointer": "/participants", "code": "unclear_address", "detail": "住所不明",
-         "hinders": "acceptance"}]})
-    desk.wait(mended, lambda f: "supplement_due" in tasks(f))
+    desk.court.set_filing_state(paid, "accepted", case_number="（2026）鲁9902民初1号", fee=FEE)
+    desk.court.set_filing_state(
+        mended, "supplement_due", supplement={"due_by": "2027-01-04", "reasons": [
+            {"pointer": "/participants", "code": "unclear_address", "detail": "住所不明",
+             "hinders": "acceptance"}]})
+    desk.wait_for_filing(mended, lambda f: "supplement_due" in open_task_names(f))
     draft_anew(desk, contracts[1], mended)
-    desk.wait_state(f"{mended}-B1", "filed")
+    desk.wait_for_filing_state(f"{mended}-B1", "filed")
     request = desk.chain.folder / "request.pdf"
     request.write_bytes(b"%PDF-1.4\n% signed\n")
     desk.ask("feng", "withdraw", withdrawn, "--request", request)
-    desk.wait(withdrawn, lambda f: "withdrawn" in tasks(f))
-    desk.wait(paid, lambda f: "fee" in tasks(f))
+    desk.wait_for_filing(withdrawn, lambda f: "withdrawn" in open_task_names(f))
+    desk.wait_for_filing(paid, lambda f: "fee" in open_task_names(f))
     desk.slip_in("S-unknown", paid, elements={"contract_number": "nobody's"})
     desk.slip_in("S-unknown-C1", paid, kind="withdrawal", about="S-unknown", evidence=[])
     return desk.filings()
@@ -124,8 +125,8 @@ def check_bank_set_back(desk, check, contracts):
     after = desk.filings()
     check("the bank knows all its filings again", {r: f["status"] for r, f in after.items()}
           == {r: f["status"] for r, f in before.items()}, (before.keys(), after.keys()))
-    check("and what they need", {r: tasks(f) for r, f in after.items()}
-          == {r: tasks(f) for r, f in before.items()}, after)
+    check("and what they need", {r: open_task_names(f) for r, f in after.items()}
+          == {r: open_task_names(f) for r, f in before.items()}, after)
     check("nothing was filed again", len(desk.court.requests) == sent
           and all(len(lines) == 1 for lines in desk.court.lines.values()), desk.court.requests)
     holds = desk.chain.databases["bank"].sql("SELECT reason FROM hold")
@@ -158,14 +159,15 @@ def check_import(desk, check):
 
 def check_supplement(desk, check, contract, reference):
     """The draft is lost: what the court asks for is drafted anew, under the same number."""
-    desk.court.move(reference, "supplement_due", supplement={"due_by": "2027-01-04", "reasons": [
-        {"pointer": "/participants", "code": "unclear_address", "detail": "住所不明",
-         "hinders": "acceptance"}]})
-    desk.wait(reference, lambda f: "supplement_due" in tasks(f))
+    desk.court.set_filing_state(
+        reference, "supplement_due", supplement={"due_by": "2027-01-04", "reasons": [
+            {"pointer": "/participants", "code": "unclear_address", "detail": "住所不明",
+             "hinders": "acceptance"}]})
+    desk.wait_for_filing(reference, lambda f: "supplement_due" in open_task_names(f))
     status, said = desk.ask("yu", "file", reference)
     check("a lost draft is not sent as a supplement", status == 1 and "重新起草" in said, said)
     draft_anew(desk, contract, reference)
-    filed = desk.wait_state(f"{reference}-B1", "filed")
+    filed = desk.wait_for_filing_state(f"{reference}-B1", "filed")
     check("a suit that was taken over is supplemented", filed and filed["state"] == "filed", filed)
 
 
@@ -175,7 +177,7 @@ def check_person(desk, check, contract):
     status, said = desk.ask("feng", "take", "S-unknown-C1", "--contract", contract)
     check("a withdrawal goes where its suit is", status == 1 and "另一案件" in said, said)
     status, said = desk.ask("feng", "take", "S-unknown", "--contract", contract)
-    filing = desk.wait_state("S-unknown", "filed")
+    filing = desk.wait_for_filing_state("S-unknown", "filed")
     check("a person says whose it is", status == 0 and filing and filing["state"] == "filed"
           and desk.found(set()) == {}, (said, filing))
     suits = {s["reference"] for s in desk.ask("yu", "list")[1]["suits"]}
@@ -213,17 +215,18 @@ def check_court_lost_suit(desk, check, reference):
         desk.court.changed = [r for r in desk.court.changed if r != reference]
         desk.court.files.clear()
     desk.pass_day()
-    filing = desk.wait(reference, lambda f: "vanished" in tasks(f))
-    check("a suit that the court has lost is a task", "vanished" in tasks(filing)
+    filing = desk.wait_for_filing(reference, lambda f: "vanished" in open_task_names(f))
+    check("a suit that the court has lost is a task", "vanished" in open_task_names(filing)
           and desk.chain.has_alarm("filing_vanished"), filing)
     status, said = desk.ask("yu", "file", reference)
-    filing = desk.wait(reference, lambda f: f["state"] == "filed" and "vanished" not in tasks(f))
+    filing = desk.wait_for_filing(reference, lambda f: f["state"] == "filed"
+                                  and "vanished" not in open_task_names(f))
     lines = desk.court.lines[reference]
     check("the same bytes are handed in again", status == 0 and filing["state"] == "filed"
           and len(lines) == 2 and lines[0] == lines[1], (said, filing))
     kept = [json.loads(f) for f in desk.court.files.values() if f.startswith(b'{"reference":')]
     check("with what the court had said of it", held in kept, kept)
-    check("which settles the task", "vanished" not in tasks(filing)
+    check("which settles the task", "vanished" not in open_task_names(filing)
           and desk.chain.has_no_alarm("filing_vanished"), filing)
     folder = desk.chain.folder / "receipts"
     desk.ask("yu", "status", reference, "--files", folder)
@@ -244,7 +247,8 @@ def check_loss_told_by_telephone(desk, check, reference):
         desk.court.changed = [r for r in desk.court.changed if r != reference]
     status, said = desk.ask("yu", "file", reference)
     check("one that it has lost is taken at once", status == 0, said)
-    filing = desk.wait(reference, lambda f: f["state"] == "filed" and "vanished" not in tasks(f))
+    filing = desk.wait_for_filing(reference, lambda f: f["state"] == "filed"
+                                  and "vanished" not in open_task_names(f))
     lines = desk.court.lines[reference]
     check("and goes out once more, unchanged", lines == [lines[0]] * (sent + 1), filing)
 
@@ -256,15 +260,15 @@ def check_court_set_back(desk, check, reference):
         desk.court.statuses[reference] = {**status, "docket": status["docket"][:1],
                                           "state": "received", "version": 1}
         desk.court.changed.append(reference)
-    filing = desk.wait(reference, lambda f: "vanished" in tasks(f))
-    check("a court that was set back is found out", "vanished" in tasks(filing)
+    filing = desk.wait_for_filing(reference, lambda f: "vanished" in open_task_names(f))
+    check("a court that was set back is found out", "vanished" in open_task_names(filing)
           and filing["status"]["version"] == status["version"], filing)
     with desk.court.lock:
         desk.court.statuses[reference]["version"] = status["version"] + 100
         desk.court.changed.append(reference)
-    desk.wait(reference, lambda f: f["status"]["version"] > status["version"])
+    desk.wait_for_filing(reference, lambda f: f["status"]["version"] > status["version"])
     asked, _ = desk.ask("yu", "file", reference)
-    filing = desk.wait(reference, lambda f: "vanished" not in tasks(f))
+    filing = desk.wait_for_filing(reference, lambda f: "vanished" not in open_task_names(f))
     kept = [json.loads(f) for f in desk.court.files.values() if f.startswith(b'{"reference":')]
     check("the longer docket goes back to it", asked == 0 and status in kept, (filing, kept))
 

@@ -7,7 +7,7 @@ from types import SimpleNamespace
 
 from support.consortium import COURTS, Checks, Consortium
 from support.court import mock_court
-from support.loans.claim_examples import EmptyBranch, Loan, push
+from support.loans.claim_examples import BankWithoutLoans, ExampleLoan, push_example_loans
 from support.waiting import until
 
 
@@ -37,7 +37,7 @@ def make_loan(n, delivery=None):
     if delivery:
         records.append(make_record("loan.notice", 365, notice_kind="催收函", amount="100000.00",
                                    delivery=delivery))
-    return Loan(n, records)
+    return ExampleLoan(n, records)
 
 
 def rights_of(row):
@@ -45,7 +45,7 @@ def rights_of(row):
             if f["code"].startswith(("limitation", "guarantee"))]
 
 
-class Office(EmptyBranch):
+class Office(BankWithoutLoans):
     def draft(self, loan, *more):
         row = self.ask("yu", "draft", loan.no, *more)[1]["drafts"][0]
         loan.reference = row.get("reference") or getattr(loan, "reference", None)
@@ -59,11 +59,12 @@ class Office(EmptyBranch):
 
     def file(self, loan):
         status, said = self.ask("yu", "file", loan.reference)
-        assert status != 0 or self.wait_state(loan.reference, "filed")["state"] == "filed"
+        assert status != 0 or self.wait_for_filing_state(loan.reference,
+                                                         "filed")["state"] == "filed"
         return status, said
 
     def now_of(self, loan):
-        return self.page(f"suits/{loan.reference}")["now"]
+        return self.get_page(f"suits/{loan.reference}")["now"]
 
     def let_days_pass(self, days):
         seconds = days * 86400
@@ -77,7 +78,7 @@ class Office(EmptyBranch):
                 "FAKETIME_DONT_FAKE_MONOTONIC": "1", "FAKETIME_FORCE_MONOTONIC_FIX": "0",
                 "ASAN_OPTIONS": "verify_asan_link_order=0"})
         self.chain.wait_ready()
-        self.sign_in()
+        self.sign_in_staff()
 
 
 def check_drafting(desk, check, loan):
@@ -135,8 +136,8 @@ def check_doubtful(desk, check, drafted, approved):
 
 
 def check_doubtful_page(desk, check, loan):
-    handle = next(r["id"] for r in desk.page("suits")["loans"] if r["contract_no"] == loan.no)
-    now = desk.page(f"suits/{handle}")["now"]
+    handle = next(r["id"] for r in desk.get_page("suits")["loans"] if r["contract_no"] == loan.no)
+    now = desk.get_page(f"suits/{handle}")["now"]
     (demand,) = [d for d in now["demands"] if d["code"] == "limitation"]
     check("the page offers a reason for it, and asks for none",
           demand["grade"] == "notice" and "explain" in [a["key"] for a in demand["acts"]]
@@ -154,7 +155,7 @@ def main():
         fresh, drafted, approved, filed = (make_loan(n) for n in range(4))
         refused = [make_loan(n, "拒收") for n in (4, 5, 7)]
         renewed = make_loan(6, "已签收")
-        push(chain.api_port, [fresh, drafted, approved, filed, *refused, renewed])
+        push_example_loans(chain.api_port, [fresh, drafted, approved, filed, *refused, renewed])
         assert until(lambda: (r := chain.status()["records"])["published"] == r["total"])
         rows = [desk.draft(loan) for loan in (drafted, approved, filed, *refused[:2], renewed)]
         check("while a right runs, nothing is said of it",

@@ -14,8 +14,8 @@ from PIL import Image
 
 from support.consortium import Checks, free_ports
 from support.robots.legacy_systems import PROGRAM
-from support.robots.mapped_browser import FAR_ADDRESS, make_mapped_browser
-from support.robots.small_site import HEAD, SmallSite, never_answer, run_flow
+from support.robots.loopback_browser import FAR_ADDRESS, write_chromium_wrapper
+from support.robots.stub_site import HEAD, StubSite, hang_until_shutdown, run_robot_flow
 
 SOAK = bool(os.environ.get("GUZHENG_SOAK"))
 READS_TABLE = "  - 读表: [借据编号, 借据金额]\n    存为: 详情\n"
@@ -79,7 +79,7 @@ def ink_in(picture):
 def frames_of_a_portal(folder, site):
     home = {"地址": f"http://portal.test:{site.port}/portal"}
     flow = steps("打开: 首页", "填写: {用户名: teller7}\n    最多: 1", "点击: 登录")
-    robot = run_flow(folder, flow, home)
+    robot = run_robot_flow(folder, flow, home)
     line = f"其他地址: http://xd.test:{site.port}"
     check(
         "nothing is typed into a frame that the account does not name, and the line to add is said",
@@ -87,12 +87,13 @@ def frames_of_a_portal(folder, site):
         robot.told,
     )
     known = home | {"其他地址": f"http://sso.test, HTTP://XD.test:{site.port}/any/path"}
-    robot = run_flow(folder, flow, known, is_whole=True)
+    robot = run_robot_flow(folder, flow, known, without_headless_shell=True)
     has_read("one that it names is worked in", robot, "HT-1")
     ink = [ink_in(picture) for picture in robot.pictures]
     check("a name in it is covered, and a stranger's frame is not shown", 0 < ink[0] < 3000, ink)
     flow = steps("打开: /leaves", "点击: 查询", read="  - 如果: {看到: HT-1}\n    那么:\n")
-    robot = run_flow(folder, flow + "      - 停止: 看到了别处\n  - 记下: {详情: 没有}\n", known)
+    robot = run_robot_flow(folder, flow + "      - 停止: 看到了别处\n  - 记下: {详情: 没有}\n",
+                           known)
     check(
         "a frame that a link has led elsewhere is not looked into",
         robot.status == 0 and "other.test/in" in site.asked,
@@ -102,7 +103,8 @@ def frames_of_a_portal(folder, site):
 
 def filing_in_frames(folder, site):
     head = HEAD.replace("采集", "立案")
-    robot = run_flow(folder, HANDS_IN, {"地址": f"http://127.0.0.1:{site.port}/far"}, head=head)
+    robot = run_robot_flow(folder, HANDS_IN, {"地址": f"http://127.0.0.1:{site.port}/far"},
+                           head=head)
     check(
         "nothing is handed in through a frame of another machine",
         "未经复核" in robot.why and "/taken" not in str(site.asked),
@@ -111,15 +113,15 @@ def filing_in_frames(folder, site):
     home = {"地址": f"http://127.0.0.1:{site.port}/away"}
     home["其他地址"] = f"http://{FAR_ADDRESS}:{site.port}"
     flow = HANDS_IN.replace("- 点击: 提交", "- 点击: 办理\n      - 点击: 提交")
-    robot = run_flow(folder, flow, home, head=head)
+    robot = run_robot_flow(folder, flow, home, head=head)
     check(
         "nor at another address of the account, which is first visited for that",
         "未经复核" in robot.why and "/taken" not in str(site.asked),
         robot.told,
     )
     if SOAK:
-        robot = run_flow(folder, HANDS_IN, {"地址": f"http://127.0.0.1:{site.port}/near"},
-                         head=head)
+        robot = run_robot_flow(folder, HANDS_IN, {"地址": f"http://127.0.0.1:{site.port}/near"},
+                               head=head)
         has_read("through one of this machine it is", robot, "HT-9")
 
 
@@ -141,9 +143,9 @@ def make_certificate(folder, name, host=None, by=None, days=30):
 
 
 def read_by_https(folder, certificate, *more, **options):
-    with SmallSite({"/": loan("HT-2")}, certificate) as site:
+    with StubSite({"/": loan("HT-2")}, certificate) as site:
         home = {"地址": f"https://xd.bank.test:{site.port}/"}
-        return run_flow(folder, steps("打开: 首页"), home, *more, **options), site.asked
+        return run_robot_flow(folder, steps("打开: 首页"), home, *more, **options), site.asked
 
 
 def own_authority(folder):
@@ -171,7 +173,7 @@ def own_authority(folder):
         robot, _ = read_by_https(folder, good, "--site-roots", folder / file)
         check(f"{file} is refused as a root", robot.status == 4 and says in robot.why, robot.told)
     if SOAK:
-        robot, _ = read_by_https(folder, good, *trust, is_whole=True)
+        robot, _ = read_by_https(folder, good, *trust, without_headless_shell=True)
         has_read("the same in the whole browser", robot, "HT-2")
         own = make_certificate(folder, "own", "xd.bank.test")
         der = ["openssl", "x509", "-in", own, "-outform", "DER", "-out", folder / "own.cer"]
@@ -182,8 +184,8 @@ def own_authority(folder):
 
 
 def recorder_refuses(folder, certificate, trust):
-    with SmallSite({}, certificate) as site:
-        pass_on = ["--browser", make_mapped_browser(folder), "--folder", folder / "recorder"]
+    with StubSite({}, certificate) as site:
+        pass_on = ["--browser", write_chromium_wrapper(folder), "--folder", folder / "recorder"]
         pass_on += ["-o", folder / "new.yaml", "--port", str(free_ports(1)), *trust]
         done = subprocess.run(
             [PROGRAM, "robot", "record", "--url", f"https://xd.bank.test:{site.port}/", *pass_on],
@@ -240,7 +242,7 @@ PAGES = {
     "/files": "<a href=/a.pdf?3>甲表</a> <a href=/b.pdf?3 target=_blank>乙表</a>"
     "<iframe name=hidden hidden></iframe> <a href=/c.pdf?3 target=hidden>丙表</a>",
     **dict.fromkeys(["/a.pdf", "/b.pdf", "/c.pdf"], send_file),
-    "/never": never_answer,
+    "/never": hang_until_shutdown,
     # All that is to be read comes with `load`, which waits for each of them.
     "/hangs": "<link rel=stylesheet href=//cdn.test:PORT/never><img src=/never?picture>"
     "<script src=//count.test:PORT/never?1></script>"
@@ -266,7 +268,7 @@ PAGES = {
 
 def kept_tokens(folder, site):
     flow = "会话失效: [请重新登录]\n登录:\n  - 打开: 首页\n" + steps()
-    robot = run_flow(folder, flow, {"地址": f"http://kh.test:{site.port}/keeps"})
+    robot = run_robot_flow(folder, flow, {"地址": f"http://kh.test:{site.port}/keeps"})
     has_read("who signs in anew finds nothing of the session before", robot, "HT-3")
 
 
@@ -274,7 +276,8 @@ def slow_files(folder, site):
     names = {"甲表": "a", "乙表": "b", "丙表": "c"}
     lines = [f"下载: {name}\n    最多: 1\n    存为: 详情" for name in names]
     home = {"地址": f"http://xd.test:{site.port}/files"}
-    robot = run_flow(folder, steps("打开: 首页", *lines, read=""), home, is_whole=True)
+    robot = run_robot_flow(folder, steps("打开: 首页", *lines, read=""), home,
+                           without_headless_shell=True)
     asked = [site.asked.count(f"xd.test/{file}.pdf?3") for file in names.values()]
     check(
         "a file by plain HTTP that takes longer than the flow says is asked for once",
@@ -285,42 +288,42 @@ def slow_files(folder, site):
 
 def what_never_comes(folder, site):
     home = {"地址": f"http://xd.test:{site.port}/hangs"}
-    robot = run_flow(folder, steps("打开: 首页", "打开: 首页"), home)
+    robot = run_robot_flow(folder, steps("打开: 首页", "打开: 首页"), home)
     has_read("a page whose picture, style sheet and counter never come", robot, "HT-4")
     waited = site.asked.count("count.test/never?1")
     check("the counter is waited for once", waited == 1, site.asked)
-    robot = run_flow(folder, steps("打开: /late"), home)
+    robot = run_robot_flow(folder, steps("打开: /late"), home)
     has_read("a script that is needed and only slow gets its time", robot, "HT-5")
-    robot = run_flow(folder, steps("打开: /bare", read=READS_TABLE), home)
+    robot = run_robot_flow(folder, steps("打开: /bare", read=READS_TABLE), home)
     check("so does one that brings a table's rows", len(robot.read or []) == 1, robot.told)
-    robot = run_flow(folder, steps("打开: /framed", read=READS_TABLE), home)
+    robot = run_robot_flow(folder, steps("打开: /framed", read=READS_TABLE), home)
     check("a table that comes slowly in a frame is whole", len(robot.read or []) == 2, robot.told)
 
 
 def filing_by_address(folder, site):
     flow = HANDS_IN.replace("点击: 提交", "打开: /counted")
     home = {"地址": f"http://127.0.0.1:{site.port}/form"}
-    robot = run_flow(folder, flow, home, head=HEAD.replace("采集", "立案"))
+    robot = run_robot_flow(folder, flow, home, head=HEAD.replace("采集", "立案"))
     asked = site.asked.count("127.0.0.1/counted")
     check("an address that hands in is not asked for again", asked == 1, (asked, robot.told))
 
 
 def dead_frames(folder, site):
     home = {"地址": f"http://xd.test:{site.port}/"}
-    robot = run_flow(folder, steps("打开: /banner", "点击: 关闭\n    最多: 1\n    可没有: 是"),
-                     home)
+    robot = run_robot_flow(folder,
+                           steps("打开: /banner", "点击: 关闭\n    最多: 1\n    可没有: 是"), home)
     has_read("a small frame that has failed is no failure of the site", robot, "HT-7")
-    robot = run_flow(folder, steps("打开: /gap"), home)
+    robot = run_robot_flow(folder, steps("打开: /gap"), home)
     check("a large one is", robot.status == 1 and "网站出错" in robot.why, robot.told)
 
 
 def pages_replaced(folder, site):
     flow = steps("打开: 首页", *["点击: 查询"] * 15)
-    robot = run_flow(folder, flow, {"地址": f"http://xd.test:{site.port}/turns"})
+    robot = run_robot_flow(folder, flow, {"地址": f"http://xd.test:{site.port}/turns"})
     is_smooth = robot.status == 0 and "×" not in robot.told
     check("a page that is replaced under a question is no failure", is_smooth, robot.told)
     flow = steps("打开: /leads", read=READS_TABLE)
-    robot = run_flow(folder, flow, {"地址": f"http://xd.test:{site.port}/"})
+    robot = run_robot_flow(folder, flow, {"地址": f"http://xd.test:{site.port}/"})
     check("a table that comes piece by piece is read whole", len(robot.read or []) == 2, robot.told)
 
 
@@ -331,7 +334,7 @@ def main():
     with tempfile.TemporaryDirectory(prefix="guzheng-addresses-") as name:
         folder = Path(name)
         own_authority(folder)
-        with SmallSite(FRAMES | PAGES) as site:
+        with StubSite(FRAMES | PAGES) as site:
             for case in cases:
                 case(folder, site)
     check.finish()

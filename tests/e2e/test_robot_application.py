@@ -8,9 +8,9 @@ import sys
 import tempfile
 from pathlib import Path
 
-from support.case_news import answer
+from support.case_system_events import decide_motion
 from support.consortium import SKIPPED, Checks, free_ports, remove
-from support.robots.legacy_systems import LegacySystems, make_data
+from support.robots.legacy_systems import LegacySystems, write_sandbox_loans
 from support.waiting import until
 
 from oldsystems.state import State
@@ -31,25 +31,25 @@ def add_case(world):
         "receipt": RECEIPT, "number": "", "since": 0, "reviews": [], "fee": None, "files": [],
         "values": {"court": "鲁9902", "cause": "金融借款合同纠纷", "amount": "10"},
         "parties": [{"name": "示例商店"}]})
-    return until(lambda: world.truth()["filings"][0]["number"])
+    return until(lambda: world.internal_state()["filings"][0]["number"])
 
 
 def hand_in(world, kind, mark, *faults):
     """The robot, and what the site has got meanwhile."""
     paper = world.folder / "申请书.pdf"
     paper.write_bytes(PDF)
-    before = len(world.truth()["later"])
-    world.behave(*faults, court_step_s=0)
+    before = len(world.internal_state()["later"])
+    world.set_faults_and_settings(*faults, court_step_s=0)
     robot = world.run("court-application", {"收件编号": RECEIPT, "申请": {
         "事项": KINDS[kind], "标记": f"本行编号{mark}。", "申请说明": f"本行编号{mark}。见附件。",
         "申请金额": "1200.50", "材料": {"申请材料": [str(paper)]}}})
-    return robot, world.truth()["later"][before:]
+    return robot, world.internal_state()["later"][before:]
 
 
 def answer_is_lost(world):
     robot, there = hand_in(world, "enforcement", "S1-M10", {"do": "drop_answer", **AT_POST})
     check("it is there once, although the answer was lost",
-          robot.status == 0 and world.truth()["struck"]
+          robot.status == 0 and world.internal_state()["struck"]
           and [(t["serial"], t["kind"], t["amount"], len(t["files"])) for t in there]
           == [(robot.values["申请流水号"], "enforcement", "1200.50", 1)], (there, robot.told[-5:]))
 
@@ -71,10 +71,10 @@ def every_kind(world, number):
     robot, there = hand_in(world, "evidence", "S1-M12", {"do": "drop", **AT_POST})
     check("one that never arrived is sent again", robot.status == 0 and len(there) == 1,
           (there, robot.told[-3:]))
-    answer(world.port, number, "amendment", result="不予准许")
-    answer(world.port, number, "preservation")
+    decide_motion(world.port, number, "amendment", result="不予准许")
+    decide_motion(world.port, number, "preservation")
     robot = world.run("court-application-status", {"收件编号": RECEIPT})
-    kinds = {t["serial"]: t["kind"] for t in world.truth()["later"]}
+    kinds = {t["serial"]: t["kind"] for t in world.internal_state()["later"]}
     read = {kinds[row["申请流水号"]]: row["申请结果"] for row in robot.values.get("各件申请", [])}
     check("what became of them is read", read.items() >= {
         "amendment": "不予准许", "preservation": "已准许", "evidence": "已入卷",
@@ -83,7 +83,7 @@ def every_kind(world, number):
 
 def try_layout(data, layout):
     with LegacySystems(data, layout, free_ports(1)) as world:
-        world.behave(court_step_s=0)
+        world.set_faults_and_settings(court_step_s=0)
         number = add_case(world)
         answer_is_lost(world)
         if SOAK and layout == 2:
@@ -98,7 +98,7 @@ def main():
         print("no chromedriver: skipped")
         sys.exit(SKIPPED)
     with tempfile.TemporaryDirectory() as folder:
-        data = make_data(Path(folder) / "data", 2)
+        data = write_sandbox_loans(Path(folder) / "data", 2)
         for layout in (2, 1) if SOAK else (2,):
             try_layout(data, layout)
     check.finish()

@@ -7,11 +7,12 @@ import sqlite3
 import threading
 from contextlib import closing
 
-from support.bank.case_commands import Desk
+from support.bank.case_commands import CaseCommands
 from support.consortium import Checks, Consortium, free_ports
-from support.robots.filing_site import answer_captchas, permit, set_up_site, start_robot, tasks_of
-from support.robots.legacy_systems import LegacySystems, make_data
-from support.robots.robot_loans import records
+from support.robots.filing_site import (
+    answer_captchas, list_robot_tasks, register_site_accounts, set_site_permission, start_robot)
+from support.robots.legacy_systems import LegacySystems, write_sandbox_loans
+from support.robots.sandbox_loans import sandbox_records
 from support.waiting import until
 
 check = Checks()
@@ -36,33 +37,35 @@ def make_stale(world, draft):
 
 def file_twice(desk, world):
     contract = desk.ask("yu", "list")[1]["loans"][0]["contract_no"]
-    world.behave(RENAMED)
+    world.set_faults_and_settings(RENAMED)
     hand_to_robots(desk, contract)
-    tasks = until(lambda: tasks_of(desk), lambda tasks: tasks[0]["state"] == "stopped")
-    left = records(world, "draft")
+    tasks = until(lambda: list_robot_tasks(desk), lambda tasks: tasks[0]["state"] == "stopped")
+    left = sandbox_records(world, "draft")
     check("the robot has stopped, and left a draft", len(left) == 1, (tasks, left))
     make_stale(world, left[0])
-    world.behave()
+    world.set_faults_and_settings()
     suit = hand_to_robots(desk, contract)
-    filings = until(lambda: records(world, "filing"), bool)
+    filings = until(lambda: sandbox_records(world, "filing"), bool)
     check(
         "that draft is filed, with the amount of now and each defendant once",
         [(f["draft"], f["values"]["amount"], f["parties"]) for f in filings]
         == [(left[0]["id"], suit["suit"]["result"]["total"], left[0]["parties"])],
-        (filings, tasks_of(desk)),
+        (filings, list_robot_tasks(desk)),
     )
-    check("no draft is left", not until(lambda: records(world, "draft"), lambda all: not all))
+    check("no draft is left",
+          not until(lambda: sandbox_records(world, "draft"), lambda all: not all))
 
 
 def main():
     with Consortium() as chain:
-        desk, over = Desk(chain), threading.Event()
+        desk, over = CaseCommands(chain), threading.Event()
         desk.set_up()
-        with LegacySystems(make_data(chain.folder / "data", 1), "1", free_ports(1)) as world:
+        with LegacySystems(write_sandbox_loans(chain.folder / "data", 1), "1",
+                           free_ports(1)) as world:
             world.captcha = lambda: (world.folder / "state/captcha.txt").read_text("utf-8").strip()
-            set_up_site(desk, world)
+            register_site_accounts(desk, world)
             paper = ["--document", "云汀中法〔2026〕12号", "--every-day"]
-            permit(desk, *paper, "--hours", "00:00-24:00", "--rate", "5000")
+            set_site_permission(desk, *paper, "--hours", "00:00-24:00", "--rate", "5000")
             start_robot(desk, chain.folder / "robot")
             person = threading.Thread(target=answer_captchas, args=(desk, world, over))
             person.start()

@@ -12,28 +12,29 @@ import urllib.request
 from pathlib import Path
 
 from support.consortium import Checks, free_ports
-from support.robots import other_vendors
+from support.robots import random_layouts
 from support.robots.legacy_systems import (
-    ACCOUNTS, LegacySystems, application, compare, expected_ledger, make_data)
-from support.robots.robot_loans import LOANS, SOAK, overdue
+    ACCOUNTS, LegacySystems, expected_ledger_values, filing_form_values, list_differences,
+    write_sandbox_loans)
+from support.robots.sandbox_loans import LOANS, SOAK, overdue_loans
 
 check = Checks()
 
 
 def check_ledger(world, about, *faults, **settings):
     """Whatever happens, the right values."""
-    loan = overdue(world)[0]
-    world.behave(*faults, **settings)
+    loan = overdue_loans(world)[0]
+    world.set_faults_and_settings(*faults, **settings)
     robot = world.run("loan-ledger", {"合同编号": loan["no"]})
-    wrong = compare(robot.values, expected_ledger(world.ledger, loan["no"]))
+    wrong = list_differences(robot.values, expected_ledger_values(world.ledger, loan["no"]))
     check(about, robot.status == 0 and not wrong, (robot.why, wrong[:5]))
     return robot
 
 
 def check_stop(world, about, part, *faults):
     """It cannot be done: said at once, with the word, the step and a picture."""
-    loan = overdue(world)[0]
-    world.behave(*faults)
+    loan = overdue_loans(world)[0]
+    world.set_faults_and_settings(*faults)
     robot = world.run("loan-ledger", {"合同编号": loan["no"]})
     check(
         about,
@@ -94,15 +95,15 @@ def sign_in_elsewhere(world):
 
 def session_is_taken(world):
     """Midway, in a system whose columns have moved."""
-    loan = overdue(world)[0]
-    world.behave(
+    loan = overdue_loans(world)[0]
+    world.set_faults_and_settings(
         {"do": "move", "system": "ledger", "table": "repayments", "column": "interest", "to": 0}
     )
     robot = world.start("loan-ledger", {"合同编号": loan["no"]})
-    robot.wait_for("读取")
+    robot.wait_for_step("读取")
     sign_in_elsewhere(world)
-    robot.end()
-    wrong = compare(robot.values, expected_ledger(world.ledger, loan["no"]))
+    robot.wait_for_result()
+    wrong = list_differences(robot.values, expected_ledger_values(world.ledger, loan["no"]))
     signed_in = sum("点击 登录" in line for line in robot.told)
     check(
         "moved columns, and somebody signs in with the robot's account: it does so again, once",
@@ -114,7 +115,7 @@ def session_is_taken(world):
 def session_is_fought_over(world):
     """Somebody who wants to work is not thrown out for ever."""
     over = threading.Event()
-    world.behave()
+    world.set_faults_and_settings()
 
     def insist():
         while not over.wait(1):
@@ -123,7 +124,7 @@ def session_is_fought_over(world):
     person = threading.Thread(target=insist)
     person.start()
     try:
-        robot = world.run("loan-ledger", {"合同编号": overdue(world)[0]["no"]})
+        robot = world.run("loan-ledger", {"合同编号": overdue_loans(world)[0]["no"]})
     finally:
         over.set()
         person.join()
@@ -136,11 +137,12 @@ def session_is_fought_over(world):
 
 def filing_is_done_once(world):
     """The site crashes while it takes the suit; the answer to the next one is lost."""
-    loan = next(x for x in overdue(world) if x["parties"])
-    suit = {"申请": application(loan, world.folder / "papers")}
-    world.behave({"do": "drop_answer", "system": "filing", "at": "/submit/", "times": 1})
+    loan = next(x for x in overdue_loans(world) if x["parties"])
+    suit = {"申请": filing_form_values(loan, world.folder / "papers")}
+    world.set_faults_and_settings({"do": "drop_answer", "system": "filing", "at": "/submit/",
+                                   "times": 1})
     robot = world.run("court-filing", suit)
-    filings = world.truth()["filings"]
+    filings = world.internal_state()["filings"]
     check(
         "a lost answer is asked for, not repeated",
         robot.status == 0 and [f["receipt"] for f in filings] == [robot.values.get("收件编号")],
@@ -153,8 +155,9 @@ def main():
     if SOAK:
         steps += [ledger_is_slow, session_is_fought_over]
     with tempfile.TemporaryDirectory(prefix="guzheng-old-") as folder:
-        data = make_data(Path(folder) / "data", LOANS)
-        made = [other_vendors.make(Path(folder) / str(n), n) for n in range(1, 5 if SOAK else 1)]
+        data = write_sandbox_loans(Path(folder) / "data", LOANS)
+        made = [random_layouts.write_random_layout(Path(folder) / str(n), n)
+                for n in range(1, 5 if SOAK else 1)]
         for layout in ["1", *(["2"] if SOAK else []), *made]:
             with LegacySystems(data, layout, free_ports(1)) as world:
                 for step in steps:

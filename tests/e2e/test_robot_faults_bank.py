@@ -6,12 +6,13 @@ words, as a task for people."""
 import sys
 import threading
 
-from support.bank.case_commands import Desk
+from support.bank.case_commands import CaseCommands
 from support.consortium import Checks, Consortium, free_ports
 from support.disks import SmallDisk
 from support.robots.filing_site import (
-    answer_captchas, filings, permit, set_up_site, start_robot, tasks_of)
-from support.robots.legacy_systems import LegacySystems, make_data
+    answer_captchas, filings_by_reference, list_robot_tasks, register_site_accounts,
+    set_site_permission, start_robot)
+from support.robots.legacy_systems import LegacySystems, write_sandbox_loans
 from support.waiting import until
 
 DOWN = {"do": "maintenance", "system": "filing"}
@@ -25,9 +26,9 @@ check = Checks()
 
 def prepare_suits(desk, world):
     """As many approved ones as there are answers, handed to robots."""
-    set_up_site(desk, world)
-    permit(desk, "--document", "云汀中法〔2026〕12号", "--every-day", "--hours", "00:00-24:00",
-           "--rate", "5000")  # fmt: skip
+    register_site_accounts(desk, world)
+    set_site_permission(desk, "--document", "云汀中法〔2026〕12号", "--every-day", "--hours",
+                        "00:00-24:00", "--rate", "5000")  # fmt: skip
     _, answer = desk.ask("yu", "draft", "--all")
     references = sorted(d["reference"] for d in answer["drafts"] if d["outcome"] == "drafted")
     for reference in references[: len(ANSWERS)]:
@@ -46,12 +47,12 @@ def wait_put_off(desk, about, reason):
     def are_put_off(tasks):
         return all(t["state"] == "waiting" and reason in (t["why"] or "") for t in tasks)
 
-    tasks = until(lambda: tasks_of(desk), are_put_off, seconds=SECONDS)
+    tasks = until(lambda: list_robot_tasks(desk), are_put_off, seconds=SECONDS)
     check(f"{about}: tasks wait, and say for what", are_put_off(tasks), tasks)
 
 
 def robots_wait(desk, world, disk):
-    world.behave(DOWN)
+    world.set_faults_and_settings(DOWN)
     if disk.is_there:
         disk.fill()
         start_robot(desk, disk.folder / "robot")
@@ -61,15 +62,16 @@ def robots_wait(desk, world, disk):
     else:
         start_robot(desk, desk.chain.folder / "robot")
     wait_put_off(desk, "a site in maintenance", "正在维护")
-    check("nothing was filed there", not world.truth()["filings"])
+    check("nothing was filed there", not world.internal_state()["filings"])
 
 
 def answers_arrive(desk, world, references):
-    world.behave(*({**a, "system": "filing", "at": "clerk", "times": 1} for a in ANSWERS.values()))
+    world.set_faults_and_settings(*({**a, "system": "filing", "at": "clerk", "times": 1}
+                                    for a in ANSWERS.values()))
     let_time_pass(desk)
 
     def states():
-        known = filings(desk)
+        known = filings_by_reference(desk)
         return {(known[r]["status"] or {}).get("state"): known[r] for r in references}
 
     found = until(states, lambda found: set(found) == set(ANSWERS), seconds=SECONDS)
@@ -103,15 +105,13 @@ def sue_anew(desk, reference):
 
 def main():
     with Consortium() as chain:
-        desk = Desk(chain)
+        desk = CaseCommands(chain)
         with open(desk.config, "a", encoding="utf-8") as config:
             config.write("site_read_every: 5s\n")
         desk.set_up()
         over = threading.Event()
-        with (
-            LegacySystems(make_data(chain.folder / "data", 1), "1", free_ports(1)) as world,
-            SmallDisk(chain.folder / "small") as disk,
-        ):
+        with (LegacySystems(write_sandbox_loans(chain.folder / "data", 1), "1",
+                            free_ports(1)) as world, SmallDisk(chain.folder / "small") as disk,):
             world.captcha = lambda: (world.folder / "state/captcha.txt").read_text("utf-8").strip()
             references = prepare_suits(desk, world)
             person = threading.Thread(target=answer_captchas, args=(desk, world, over))

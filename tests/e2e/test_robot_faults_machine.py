@@ -11,8 +11,9 @@ from pathlib import Path
 
 from support.consortium import Checks, free_ports
 from support.disks import SmallDisk
-from support.robots.legacy_systems import LegacySystems, compare, expected_ledger, make_data
-from support.robots.robot_loans import LOANS, SOAK, overdue
+from support.robots.legacy_systems import (
+    LegacySystems, expected_ledger_values, list_differences, write_sandbox_loans)
+from support.robots.sandbox_loans import LOANS, SOAK, overdue_loans
 
 check = Checks()
 
@@ -54,18 +55,19 @@ def left_of(robot, family):
 
 
 def begin_run(world, step="点击"):
-    robot = world.start("loan-ledger", {"合同编号": overdue(world)[0]["no"]})
-    robot.wait_for(step)
+    robot = world.start("loan-ledger", {"合同编号": overdue_loans(world)[0]["no"]})
+    robot.wait_for_step(step)
     return robot
 
 
 def check_broken(about, robot, family, seconds):
-    robot.end()
+    robot.wait_for_result()
     left = left_of(robot, family)
     # A page that hangs while it is being left gets a new process, in which the robot begins again.
     if robot.status == 0 and any("again from the last safe point" in line for line in robot.told):
-        expected = expected_ledger(robot.world.ledger, overdue(robot.world)[0]["no"])
-        check(f"{about}: the run begins again and is right", not compare(robot.values, expected))
+        expected = expected_ledger_values(robot.world.ledger, overdue_loans(robot.world)[0]["no"])
+        check(f"{about}: the run begins again and is right",
+              not list_differences(robot.values, expected))
     else:
         check(
             f"{about}: the run ends soon, and says so",
@@ -97,7 +99,7 @@ def hang(world, sort, step):
 
 
 def disk_is_full(world):
-    loan = overdue(world)[0]
+    loan = overdue_loans(world)[0]
     with SmallDisk(world.folder / "small") as disk:
         if not disk.is_there:
             print("     no file system may be mounted here: no full disk tried")
@@ -112,9 +114,9 @@ def disk_is_full(world):
         )
         disk.free()
         robot = world.start("image-archive", {"合同编号": loan["no"]}, *here)
-        robot.wait_for("点击")
+        robot.wait_for_step("点击")
         disk.fill()
-        robot.end()
+        robot.wait_for_result()
         check(
             "a disk that fills up during a download: said too",
             robot.status == 4 and "磁盘" in robot.why and robot.seconds < 30,
@@ -122,7 +124,7 @@ def disk_is_full(world):
         )
         disk.free()
         robot = world.run("loan-ledger", {"合同编号": loan["no"]}, *here)
-        wrong = compare(robot.values, expected_ledger(world.ledger, loan["no"]))
+        wrong = list_differences(robot.values, expected_ledger_values(world.ledger, loan["no"]))
         check("room again: it works", robot.status == 0 and not wrong, (robot.why, wrong[:5]))
 
 
@@ -135,7 +137,7 @@ def main():
     if SOAK:
         hung["a driver"] = ("chromedriver", "点击")
     with tempfile.TemporaryDirectory(prefix="guzheng-old-") as folder:
-        data = make_data(Path(folder) / "data", LOANS)
+        data = write_sandbox_loans(Path(folder) / "data", LOANS)
         with LegacySystems(data, "1", free_ports(1)) as world:
             runs = {about: hang(world, *how) for about, how in hung.items()}
             browser_is_killed(world)

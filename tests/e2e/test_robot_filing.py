@@ -12,11 +12,12 @@ import threading
 import time
 from datetime import date
 
-from support.bank.case_commands import OVERDUE, Desk
+from support.bank.case_commands import OVERDUE, CaseCommands
 from support.consortium import ROOT, SKIPPED, Checks, Consortium, count
 from support.robots.filing_site import (
-    DAYS, LOANS_A_SUIT, SEED, SUITS, Robots, Site, answer_captchas, draft_all, filings, permit,
-    robot_command, set_up_site, tasks_of)
+    DAYS, LOANS_A_SUIT, SEED, SUITS, CourtFilingSite, RobotProcesses, answer_captchas,
+    draft_and_approve_suits, filings_by_reference, list_robot_tasks, register_site_accounts,
+    run_robot_command, set_site_permission)
 
 import loan_life
 import make_portfolio
@@ -25,7 +26,7 @@ from suit_facts import suit_facts
 SETTLED_S = 180 * SUITS + 300
 
 
-class SigningDesk(Desk):
+class SigningDesk(CaseCommands):
     """Its contracts bear electronic signatures."""
 
     def write_loans(self, folder, now):
@@ -60,21 +61,21 @@ def check_before(desk, check, references):
           said)
     paper = ["--document", "云汀中法〔2026〕12号", "--every-day"]
     elsewhen = "12:00-12:01" if time.gmtime().tm_hour > 12 else "02:00-02:01"  # in Beijing
-    permit(desk, *paper, "--hours", elsewhen, "--rate", "5000")
+    set_site_permission(desk, *paper, "--hours", elsewhen, "--rate", "5000")
     status, said = desk.ask("feng", "file", first, "--site")
     check("nor by who approves", status == 1 and "officer" in said, said)
     status, said = desk.ask("yu", "file", first, "--site")
     check("out of hours a task waits, and says so", status == 0
-          and "许可时段" in tasks_of(desk)[0]["why"], (said, tasks_of(desk)))
-    permit(desk)
-    check("also once the permission has ended", "书面许可" in tasks_of(desk)[0]["why"],
-          tasks_of(desk))
-    permit(desk, *paper, "--hours", "00:00-24:00", "--rate", "5000")
+          and "许可时段" in list_robot_tasks(desk)[0]["why"], (said, list_robot_tasks(desk)))
+    set_site_permission(desk)
+    check("also once the permission has ended", "书面许可" in list_robot_tasks(desk)[0]["why"],
+          list_robot_tasks(desk))
+    set_site_permission(desk, *paper, "--hours", "00:00-24:00", "--rate", "5000")
     for reference in references:
         for _ in range(2):  # whoever asks twice changes nothing
             status, said = desk.ask("yu", "file", reference, "--site")
             assert status == 0, said
-    tasks = tasks_of(desk)
+    tasks = list_robot_tasks(desk)
     check("a robot has one task for each", len(tasks) == len(references), tasks)
 
 
@@ -91,7 +92,7 @@ def mend(desk, reference):
 def wait_filed(desk, check, references):
     end, mended = time.monotonic() + SETTLED_S, []
     while time.monotonic() < end:
-        known = filings(desk)
+        known = filings_by_reference(desk)
         for reference in references:
             status = known[reference]["status"] or {}
             if status.get("state") == "supplement_due" and reference not in mended:
@@ -104,16 +105,17 @@ def wait_filed(desk, check, references):
                 mend(desk, reference)
         if all((known[r]["status"] or {}).get("state") == "accepted" for r in references):
             break
-        for task in tasks_of(desk):
+        for task in list_robot_tasks(desk):
             if task["state"] == "stopped":  # a person looks at it and lets it go on
                 print(f"     stopped: {task['flow']}:{task['line']} {task['why']}", flush=True)
-                robot_command(desk, "again", str(task["id"]))
+                run_robot_command(desk, "again", str(task["id"]))
         time.sleep(3)
     check("one was mended", len(mended) == 1, mended)
 
 
 def check_after(desk, check, site, references):
-    truth, known, texts = site.truth(), filings(desk), site.texts()
+    truth, known, texts = site.internal_state(), filings_by_reference(
+        desk), site.submitted_document_texts()
     there = {f["receipt"]: f for f in truth["filings"]}
     check("none is there twice", not truth["double_filings"] and len(there) == len(references),
           truth["double_filings"] or list(there))
@@ -136,11 +138,11 @@ def check_after(desk, check, site, references):
     check("to pay it is a task", [t["task"] for t in known[first]["tasks"]] == ["fee"],
           known[first]["tasks"])
     status, _ = desk.ask("yu", "done", first, "--task", "fee")
-    fee = filings(desk)[first]
+    fee = filings_by_reference(desk)[first]
     check("until somebody has paid it", status == 0 and not fee["tasks"]
           and fee["status"]["fee"]["paid"] == fee["status"]["fee"]["amount"], fee)
     status, said = desk.ask("yu", "done", references[1], "--task", "withdrawn")
-    ruled = filings(desk)[references[1]]["status"]
+    ruled = filings_by_reference(desk)[references[1]]["status"]
     check("a withdrawal that the court has granted is entered by staff", status == 0
           and ruled["state"] == "withdrawn" and ruled["docket"][-1]["code"] == "withdrawn",
           (said, ruled))
@@ -158,9 +160,9 @@ def check_signed(desk, check, site, references):
 
 
 def file_with_robots(desk, check, site, references):
-    over, robots = threading.Event(), Robots(desk.chain.folder, desk.chain.socket)
+    over, robots = threading.Event(), RobotProcesses(desk.chain.folder, desk.chain.socket)
     helpers = [threading.Thread(target=answer_captchas, args=(desk, site, over)),
-               threading.Thread(target=robots.kill_at_random, args=(over,))]
+               threading.Thread(target=robots.restart_robots_at_random, args=(over,))]
     for name in ("r1", "r2"):
         robots.start(name)
     for helper in helpers:
@@ -191,16 +193,16 @@ def main():
             chain.stop("bank")
             chain.start_all()  # it knows the facts of all loans now
             assert count(chain.submit(data), "refused") == 0
-        site = Site(chain.folder, data)
+        site = CourtFilingSite(chain.folder, data)
         chain.children["site"] = site.process
-        set_up_site(desk, site)
-        references = draft_all(desk)
+        register_site_accounts(desk, site)
+        references = draft_and_approve_suits(desk)
         check("there are enough suits", len(references) == SUITS, references)
         check_before(desk, check, references)
         begun = time.monotonic()
         file_with_robots(desk, check, site, references)
         print(f"     {SUITS} suits in {time.monotonic() - begun:.0f} s, faults: "
-              f"{[f['do'] for f in site.truth()['struck']]}", flush=True)
+              f"{[f['do'] for f in site.internal_state()['struck']]}", flush=True)
         check_after(desk, check, site, references)
         check_signed(desk, check, site, references)
     check.finish()

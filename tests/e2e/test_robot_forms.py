@@ -11,8 +11,9 @@ from contextlib import closing
 from pathlib import Path
 
 from support.consortium import Checks, free_ports
-from support.robots.legacy_systems import LegacySystems, application, is_rare, make_data
-from support.robots.robot_loans import SOAK, overdue, records
+from support.robots.legacy_systems import (
+    LegacySystems, filing_form_values, has_rare_characters, write_sandbox_loans)
+from support.robots.sandbox_loans import SOAK, overdue_loans, sandbox_records
 
 check = Checks()
 PROTOTYPE = Path("/usr/share/javascript/prototype/prototype.js")  # of libjs-prototype
@@ -32,14 +33,15 @@ def given(suit):
 
 def make_suit(world):
     everybody = [p for loan in world.ledger.loans.values() for p in loan["parties"]]
-    people = [p for p in everybody if not is_rare(p["name"])][:2]
-    suit = application(overdue(world)[0] | {"parties": people}, world.folder / "papers")
+    people = [p for p in everybody if not has_rare_characters(p["name"])][:2]
+    suit = filing_form_values(overdue_loans(world)[0] | {"parties": people},
+                              world.folder / "papers")
     suit["代理人姓名"] = "苏镕堃"  # GBK has them, GB 2312 has not
     return suit
 
 
 def run_robot(world, suit, command="run", folder="robot"):
-    world.behave(notice_seconds=0, scan_s=0, clerk_s=600)
+    world.set_faults_and_settings(notice_seconds=0, scan_s=0, clerk_s=600)
     options = ["--folder", world.folder / folder]
     return world.run("court-filing", {"申请": suit}, *options, command=command)
 
@@ -59,7 +61,7 @@ def plant_drafts(world, draft, count):
 def a_draft_is_finished(world, what):
     suit = make_suit(world)
     tried = run_robot(world, suit, "dry-run")
-    left = records(world, "draft")
+    left = sandbox_records(world, "draft")
     check(f"{what}: a draft is left", tried.status == 0 and len(left) == 1, tried.told[-5:])
     others = plant_drafts(world, left[0], 3)
 
@@ -68,9 +70,9 @@ def a_draft_is_finished(world, what):
     del suit["负责人职务"]
     Path(suit["材料"]["起诉状"][0]).write_bytes(b"%PDF-1.4\n% drafted anew\n%%EOF\n")
     robot = run_robot(world, suit)
-    filings = records(world, "filing")
+    filings = sandbox_records(world, "filing")
     check(f"{what}: filed once", robot.status == 0 and len(filings) == 1, robot.told[-8:])
-    check(f"{what}: no other draft is touched or made", records(world, "draft") == others)
+    check(f"{what}: no other draft is touched or made", sandbox_records(world, "draft") == others)
     for filing in filings:
         values = filing["values"]
         check(f"{what}: it is the draft that was left", filing["draft"] == left[0]["id"])
@@ -92,13 +94,13 @@ def a_draft_is_finished(world, what):
 
 def a_robot_that_broke_off_goes_on(world, what):
     suit = make_suit(world)
-    world.behave(
+    world.set_faults_and_settings(
         {"do": "error", "system": "filing", "at": "POST /wsla/party/", "skip": 1, "times": 1},
         {"do": "logout", "system": "filing", "at": "/apply/", "skip": 14, "times": 1},
         notice_seconds=0,
     )
     robot = world.run("court-filing", {"申请": suit})
-    truth = world.truth()
+    truth = world.internal_state()
     check(
         f"{what}: one draft, one filing",
         robot.status == 0
@@ -113,7 +115,8 @@ def a_site_without_a_box_takes_it_anew(world, what):
     suit = make_suit(world)
     run_robot(world, suit, "dry-run")
     robot = run_robot(world, suit)
-    check(f"{what}: filed", robot.status == 0 and len(records(world, "filing")) == 1, robot.told)
+    check(f"{what}: filed", robot.status == 0 and len(sandbox_records(world, "filing")) == 1,
+          robot.told)
 
 
 def a_lacking_character_is_told(world, what):
@@ -122,7 +125,7 @@ def a_lacking_character_is_told(world, what):
         f"{what}: told, and not sent",
         robot.status == 1
         and "“䶮”这个字" in robot.why
-        and not any("agent_name" in draft["values"] for draft in records(world, "draft")),
+        and not any("agent_name" in draft["values"] for draft in sandbox_records(world, "draft")),
         robot.why,
     )
 
@@ -135,7 +138,7 @@ def too_few_places_are_told(world, what):
         f"{what}: told, and not filed",
         robot.status == 1
         and "（证据材料）网站未接收全部文件" in robot.why
-        and not records(world, "filing"),
+        and not sandbox_records(world, "filing"),
         robot.told[-5:],
     )
 
@@ -155,7 +158,7 @@ def main():
             (too_few_places_are_told, "2", {"few_files": 2}),
         ]
     with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:
-        data = make_data(Path(folder) / "data", 12)
+        data = write_sandbox_loans(Path(folder) / "data", 12)
         for number, (case, layout, habits) in enumerate(cases):
             if sys.argv[1:] and str(number) not in sys.argv[1:]:
                 continue

@@ -9,9 +9,9 @@ import tempfile
 from pathlib import Path
 
 from support.consortium import free_ports
-from support.robots.legacy_systems import LegacySystems, is_rare, make_data
-from support.robots.mapped_browser import make_mapped_browser
-from support.robots.robot_layouts import LOANS, check, collect, file_suit
+from support.robots.layout_checks import LOANS, check, check_loan_collection, check_suit_filing
+from support.robots.legacy_systems import LegacySystems, has_rare_characters, write_sandbox_loans
+from support.robots.loopback_browser import write_chromium_wrapper
 
 SOAK = bool(os.environ.get("GUZHENG_SOAK"))
 HABITS = dict.fromkeys(["portal", "languages", "hanging", "stored_token", "own_scripts"], True)
@@ -28,14 +28,15 @@ def overdue(world):
 
 def written_in_gbk(world):
     loans = [x for x in world.ledger.loans.values() if x["parties"] and x["balance"]]
-    return next(x for x in loans if not any(is_rare(p["name"] + p["head"]) for p in x["parties"]))
+    return next(x for x in loans
+                if not any(has_rare_characters(p["name"] + p["head"]) for p in x["parties"]))
 
 
-def collect_with(data, layout, habits, faults=(), is_whole=False):
+def collect_with(data, layout, habits, faults=(), without_headless_shell=False):
     with LegacySystems(data, layout, free_ports(1), faults, habits, "oldbank.test") as world:
-        world.browser = make_mapped_browser(world.folder, is_whole)
-        collect(world, world.run, f"layout {layout}", overdue(world))
-        acts = world.truth()["acts"]
+        world.browser = write_chromium_wrapper(world.folder, without_headless_shell)
+        check_loan_collection(world, world.run, f"layout {layout}", overdue(world))
+        acts = world.internal_state()["acts"]
         check("the export was asked for once", acts.get("archive.pack") == 1, acts)
         if faults:
             check("a kept token is no obstacle to signing in", acts["customer.login"] == 2, acts)
@@ -43,15 +44,15 @@ def collect_with(data, layout, habits, faults=(), is_whole=False):
 
 def main():
     with tempfile.TemporaryDirectory(prefix="guzheng-old-") as folder:
-        data = make_data(Path(folder) / "data", LOANS)
+        data = write_sandbox_loans(Path(folder) / "data", LOANS)
         collect_with(data, 1, HABITS | {"slow_export": 1}, FAILS_ONCE)
         if SOAK:
-            collect_with(data, 2, HABITS | WORSE, is_whole=True)
+            collect_with(data, 2, HABITS | WORSE, without_headless_shell=True)
             # Only on this machine does `robot run` hand in a suit.
             habits = HABITS | OF_COURT
             with LegacySystems(data, 1, free_ports(1), habits=habits,
                                host="court.localhost") as world:
-                file_suit(world, world.run, "in a portal", written_in_gbk(world))
+                check_suit_filing(world, world.run, "in a portal", written_in_gbk(world))
     check.finish()
 
 

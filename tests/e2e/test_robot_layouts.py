@@ -10,10 +10,10 @@ import tempfile
 from pathlib import Path
 
 from support.consortium import ROOT, free_ports
-from support.robots import other_vendors
-from support.robots.legacy_systems import LegacySystems, make_data
-from support.robots.robot_layouts import LOANS, check, collect, file_suit
-from support.robots.simulated_clerk import Clerk, statistics
+from support.robots import random_layouts
+from support.robots.layout_checks import LOANS, check, check_loan_collection, check_suit_filing
+from support.robots.legacy_systems import LegacySystems, write_sandbox_loans
+from support.robots.simulated_clerk import SimulatedClerk, choice_statistics
 
 USUAL = "1,2,3,4" if os.environ.get("GUZHENG_SOAK") else "3,4"
 LAYOUTS = [int(n) for n in os.environ.get("LAYOUTS", USUAL).split(",") if n]
@@ -26,35 +26,35 @@ def play_all(world, run, about):
         (x for x in world.ledger.loans.values() if x["days"] and x["parties"]),
         key=lambda x: x["no"],
     )
-    collect(world, run, about, loans[0])
-    file_suit(world, run, about, loans[-1])
+    check_loan_collection(world, run, about, loans[0])
+    check_suit_filing(world, run, about, loans[-1])
 
 
 def teach_all(world):
     words, clerks = shutil.copy(ROOT / "flows/words.yaml", world.folder), []
 
     def learn_and_run(flow, values):
-        filings = len(world.truth()["filings"])
-        world.clerk = Clerk(UNKNOWN, SYSTEMS.get(flow, "filing"))
+        filings = len(world.internal_state()["filings"])
+        world.clerk = SimulatedClerk(UNKNOWN, SYSTEMS.get(flow, "filing"))
         clerks.append(world.clerk)
         robot = world.run(flow, values, "--words", words, command="learn")
-        print(flow, statistics([world.clerk]))
+        print(flow, choice_statistics([world.clerk]))
         check(
             f"{flow} is taught, and nothing is filed by that",
-            robot.status == 0 and len(world.truth()["filings"]) == filings,
+            robot.status == 0 and len(world.internal_state()["filings"]) == filings,
             robot.told[-8:],
         )
         return world.run(flow, values, "--words", words)
 
     play_all(world, learn_and_run, "taught")
-    print("in all", statistics(clerks))
+    print("in all", choice_statistics(clerks))
 
 
 def main():
     with tempfile.TemporaryDirectory(prefix="guzheng-old-") as folder:
-        data = make_data(Path(folder) / "data", LOANS)
+        data = write_sandbox_loans(Path(folder) / "data", LOANS)
         for seed in LAYOUTS:
-            layout = other_vendors.make(Path(folder) / str(seed), seed)
+            layout = random_layouts.write_random_layout(Path(folder) / str(seed), seed)
             with LegacySystems(data, layout, free_ports(1)) as world:
                 play_all(world, world.run, f"layout {seed}")
         with LegacySystems(data, UNKNOWN, free_ports(1)) as world:

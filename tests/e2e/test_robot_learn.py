@@ -7,8 +7,9 @@ import tempfile
 from pathlib import Path
 
 from support.consortium import ROOT, Checks, free_ports
-from support.robots.legacy_systems import LegacySystems, compare, expected_ledger, make_data
-from support.robots.simulated_clerk import Clerk, statistics
+from support.robots.legacy_systems import (
+    LegacySystems, expected_ledger_values, list_differences, write_sandbox_loans)
+from support.robots.simulated_clerk import SimulatedClerk, choice_statistics
 
 LAYOUT = ROOT / "sandbox/oldsystems/layouts/3"
 LOANS = 12
@@ -53,9 +54,9 @@ def stop_untaught(world, words):
 
 def teach_ledger(world, words, number):
     before = words.read_bytes().split(b"\r\n")
-    world.clerk = Clerk(LAYOUT, "ledger")
+    world.clerk = SimulatedClerk(LAYOUT, "ledger")
     robot = world.run("loan-ledger", {"合同编号": number}, "--words", words, command="learn")
-    found = statistics([world.clerk])
+    found = choice_statistics([world.clerk])
     print(found)
     check("one run teaches it all", robot.status == 0 and found["lacking"] > 50, robot.told[-5:])
     check("mostly by the first choice", found["first"] >= 0.8 * found["lacking"], found)
@@ -71,9 +72,9 @@ def read_taught(world, words, number):
     """One word is taken out again, of a name that the flow can do without."""
     words.write_bytes(words.read_bytes().replace(", 积欠罚息".encode(), b""))
     robot = world.run("loan-ledger", {"合同编号": number}, "--words", words)
-    wanted = expected_ledger(world.ledger, number)
+    wanted = expected_ledger_values(world.ledger, number)
     wanted["合同"]["应收罚息"] = None
-    wrong = compare(robot.values, wanted)
+    wrong = list_differences(robot.values, wanted)
     check("another loan is read right", robot.status == 0 and not wrong, (robot.why, wrong[:5]))
     told = [(one["name"], one["likely"], one["stops"]) for one in robot.result["lacking"]]
     check(
@@ -87,7 +88,8 @@ def main():
     with tempfile.TemporaryDirectory(prefix="guzheng-old-") as folder:
         words = Path(folder) / "words.yaml"
         words.write_bytes(as_notepad_saves((ROOT / "flows/words.yaml").read_text("utf-8")))
-        with LegacySystems(make_data(Path(folder) / "data", LOANS), LAYOUT, free_ports(1)) as world:
+        with LegacySystems(write_sandbox_loans(Path(folder) / "data", LOANS), LAYOUT,
+                           free_ports(1)) as world:
             loans = sorted(world.ledger.loans.values(), key=lambda x: (-x["days"], x["no"]))
             stop_untaught(world, words)
             teach_ledger(world, words, loans[0]["no"])

@@ -11,8 +11,9 @@ from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 from support.consortium import Checks, free_ports
-from support.robots.legacy_systems import LegacySystems, Robot, application, make_data
-from support.robots.robot_loans import SOAK, overdue
+from support.robots.legacy_systems import (
+    LegacySystems, RobotRun, filing_form_values, write_sandbox_loans)
+from support.robots.sandbox_loans import SOAK, overdue_loans
 
 Fault = dict[str, object]
 check = Checks()
@@ -90,7 +91,7 @@ class Window(http.server.BaseHTTPRequestHandler):
 
 def hand_in(
     world: LegacySystems, address: str, ways: Iterable[str]
-) -> Iterator[tuple[str, Robot, int]]:
+) -> Iterator[tuple[str, RobotRun, int]]:
     """What the robot says, and how often the window was given something, each way."""
     server = http.server.ThreadingHTTPServer((address, 0), Window)
     threading.Thread(target=server.serve_forever, daemon=True).start()
@@ -101,7 +102,8 @@ def hand_in(
     flow.write_text(FLOW, "utf-8")
     for way in ways:
         Window.taken = 0
-        robot = world.start("court-filing", {"页": way}, "--account", account, file=flow).end()
+        robot = world.start("court-filing", {"页": way}, "--account", account,
+                            file=flow).wait_for_result()
         yield way, robot, Window.taken
     server.shutdown()
 
@@ -128,17 +130,17 @@ def only_what_was_approved_leaves_the_machine(world: LegacySystems) -> None:
 
 def file_suit(
     world: LegacySystems, *faults: Fault, then: Fault | None = None
-) -> tuple[Robot, list[str]]:
+) -> tuple[RobotRun, list[str]]:
     """The robot, and the numbers that the court has given for this suit, oldest first."""
-    loan = next(x for x in overdue(world) if x["parties"])
-    before = len(world.truth()["filings"])
-    world.behave(*faults)
-    robot = world.start("court-filing", {"申请": application(loan, world.folder / "papers")})
+    loan = next(x for x in overdue_loans(world) if x["parties"])
+    before = len(world.internal_state()["filings"])
+    world.set_faults_and_settings(*faults)
+    robot = world.start("court-filing", {"申请": filing_form_values(loan, world.folder / "papers")})
     if then:
-        robot.wait_for("只做一次")
-        world.behave(then)
-    robot.end()
-    return robot, [f["receipt"] for f in world.truth()["filings"][before:]]
+        robot.wait_for_step("只做一次")
+        world.set_faults_and_settings(then)
+    robot.wait_for_result()
+    return robot, [f["receipt"] for f in world.internal_state()["filings"][before:]]
 
 
 def one_stands_alone(world: LegacySystems) -> None:
@@ -182,7 +184,7 @@ def what_cannot_be_looked_at_is_told(world: LegacySystems) -> None:
 
 def main() -> None:
     with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:
-        data = make_data(Path(folder) / "data", 12)
+        data = write_sandbox_loans(Path(folder) / "data", 12)
         with LegacySystems(data, "1", free_ports(1)) as world:
             it_leaves_once(world)
             only_what_was_approved_leaves_the_machine(world)

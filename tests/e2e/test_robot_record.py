@@ -17,11 +17,11 @@ from pathlib import Path
 from typing import Any
 
 from support.consortium import SKIPPED, Checks
-from support.robots import menu_site, other_vendors
+from support.robots import pledge_site, random_layouts
 from support.robots.legacy_systems import (
-    PROGRAM, ROOT, LegacySystems, Robot, application, compare, expected_customers, expected_ledger,
-    is_rare, make_data)
-from support.robots.simulated_clerk import Clerk
+    PROGRAM, ROOT, LegacySystems, RobotRun, expected_customer_values, expected_ledger_values,
+    filing_form_values, has_rare_characters, list_differences, write_sandbox_loans)
+from support.robots.simulated_clerk import SimulatedClerk
 
 WORK = {  # task: system in the layouts, flow whose account it needs, who signs in by hand
     "ledger": ("ledger", "loan-ledger", {"机构": "3701", "用户": "370115", "密码": "Yt2008"}),
@@ -45,11 +45,11 @@ def record(world: LegacySystems, task: str, values: dict[str, Any], other: str,
     """The flow's file, and what the recorder said."""
     system, flow, account = WORK[task]
     port, out = free_port(), world.folder / f"{task}.yaml"
-    address = address or world.account(flow).read_text("utf-8").split()[1]
+    address = address or world.write_account_file(flow).read_text("utf-8").split()[1]
     layout = LAYOUTS / world.layout / f"{system}.json"
     lay = json.loads(layout.read_text("utf-8")) if system else None
     command = [PROGRAM, "robot", "record", "--url", address, "-o", out, "--values",
-               world.write(values), "--words", ROOT / "flows/words.yaml", "--folder",
+               world.write_values_file(values), "--words", ROOT / "flows/words.yaml", "--folder",
                world.folder / f"recorder-{task}", "--port", str(port)]
     if task == "court":
         command += ["--purpose", "立案"]
@@ -89,12 +89,12 @@ def read_flow(check: Checks, world: LegacySystems, what: str, task: str, values:
     return flow, text
 
 
-def follow(world: LegacySystems, task: str, number: str, flow: Path) -> Robot:
+def follow(world: LegacySystems, task: str, number: str, flow: Path) -> RobotRun:
     """Where the dictionary lacks the system's words, a clerk first confirms them by number."""
     system, account, _ = WORK[task]
     words = shutil.copy(ROOT / "flows/words.yaml", world.folder)
     if world.layout == UNKNOWN_VENDOR:
-        world.clerk = Clerk(LAYOUTS / world.layout, system)
+        world.clerk = SimulatedClerk(LAYOUTS / world.layout, system)
         world.run(account, {"合同编号": number}, "--words", words, file=flow, command="learn")
     return world.run(account, {"合同编号": number}, "--words", words, file=flow)
 
@@ -108,7 +108,7 @@ def try_ledger(check: Checks, world: LegacySystems, what: str) -> None:
     check(f"{what}: the loan is a parameter, another is forgotten",
           first not in text and other not in text, text)
     run = follow(world, "ledger", second, flow)
-    wrong = compare(run.values, expected_ledger(world.ledger, second))
+    wrong = list_differences(run.values, expected_ledger_values(world.ledger, second))
     check(f"{what} brings of another loan all that the bank needs", run.status == 0 and not wrong,
           f"{wrong}\n{text}" + "".join(run.told))
     check(f"{what}: nothing else is read", len(run.values) == 5, text)
@@ -123,14 +123,14 @@ def try_customer(check: Checks, world: LegacySystems, what: str) -> None:
     found = {one["档案"]["客户名称"]: one["档案"] | {
         "地址": sorted((a["详细地址"], a["更新日期"], a["地址状态"]) for a in one["地址"])}
         for one in run.values.get("客户", [])}
-    wrong = compare(found, expected_customers(world.customer, second))
+    wrong = list_differences(found, expected_customer_values(world.customer, second))
     check(f"{what} brings each customer of another loan, masked values too",
           run.status == 0 and len(found) > 1 and not wrong, f"{wrong}\n{text}" + "".join(run.told))
 
 
 def try_pledges(check: Checks, world: LegacySystems, what: str) -> None:
-    first, second = menu_site.PLEDGES
-    site = menu_site.serve()
+    first, second = pledge_site.PLEDGES
+    site = pledge_site.start_pledge_site()
     address = f"http://127.0.0.1:{site.server_port}/"
     account = world.folder / "pledges.account"
     account.touch(0o600)
@@ -159,24 +159,25 @@ def try_archive(check: Checks, world: LegacySystems, what: str) -> None:
 def try_court(check: Checks, world: LegacySystems, what: str) -> None:
     """Recorded with two defendants, followed with three, and in a soak with one."""
     people = [p for loan in world.ledger.loans.values() for p in loan["parties"]
-              if not is_rare(p["name"])]
+              if not has_rare_characters(p["name"])]
     loan = next(loan for loan in world.ledger.loans.values() if loan["days"])
 
     def make_suit(some: list[dict[str, Any]]) -> dict[str, Any]:
-        return {"申请": application(loan | {"parties": some}, world.folder / "papers")}
+        return {"申请": filing_form_values(loan | {"parties": some}, world.folder / "papers")}
 
     flow, text = read_flow(check, world, what, "court", make_suit(people[:2]))
     check(f"{what}: nobody is named", not any(p["name"] in text for p in people), text)
     check(f"{what}: what the site refuses stops it", text.count("检查报错") > 2, text)
     for some in (people[3:6], people[2:3])[:2 if IS_SOAK else 1]:
-        before = len(world.truth()["act_list"])
+        before = len(world.internal_state()["act_list"])
         dry = world.run("court-filing", make_suit(some), file=flow, command="dry-run")
-        added = [act["detail"] for act in world.truth()["act_list"][before:]
+        added = [act["detail"] for act in world.internal_state()["act_list"][before:]
                  if act["act"] == "party_added"]
         check(f"{what} is followed for a suit against {len(some)}", dry.status == 0
               and "未提交" in dry.why and added == [p["name"] for p in some],
               f"{added}\n{text}" + "".join(dry.told))
-    check(f"{what}: nothing was filed", not world.truth()["filings"], world.truth()["filings"])
+    check(f"{what}: nothing was filed", not world.internal_state()["filings"],
+          world.internal_state()["filings"])
 
 
 def main() -> None:
@@ -195,10 +196,11 @@ def main() -> None:
     ways["pledges"] = try_pledges
     check = Checks()
     with tempfile.TemporaryDirectory() as name, ThreadPoolExecutor(2) as threads:
-        data = make_data(Path(name) / "data", LOANS)
+        data = write_sandbox_loans(Path(name) / "data", LOANS)
 
         def try_layout(layout: str) -> None:
-            drawn = layout == "drawn" and other_vendors.make(Path(name) / layout, DRAWN_VENDOR)
+            drawn = layout == "drawn" and random_layouts.write_random_layout(Path(name) / layout,
+                                                                             DRAWN_VENDOR)
             with LegacySystems(data, drawn or layout, free_port()) as world:
                 for task in (task for task, wanted in chosen if wanted == layout):
                     ways[task](check, world, f"{task} in layout {layout}")

@@ -9,9 +9,10 @@ import subprocess
 import sys
 
 from support.consortium import Checks, Consortium, count, free_ports
-from support.robots.collecting_bank import (
-    SYSTEMS, Bank, check_conflicts, conflict_grade, need_engine, require_file)
-from support.robots.legacy_systems import LegacySystems, make_data
+from support.robots.bank_with_robots import (
+    SYSTEMS, BankWithRobots, check_planted_conflicts, conflict_severity, skip_unless_file_exists,
+    skip_without_ocr_engine)
+from support.robots.legacy_systems import LegacySystems, write_sandbox_loans
 from support.waiting import until
 
 LOANS = 60  # about one in eight is overdue
@@ -24,14 +25,14 @@ DECISIONS = [word for what in DECIDED for word in ("--decide", f"conflict_{what}
 def collect(bank, check, numbers):
     status, said, why = bank.ask("robot", "yu", "collect", *numbers)
     check("robots take the list of contract numbers", status == 0, said + why)
-    bank.robot()
+    bank.start_robot()
     for number in numbers:
-        until(lambda n=number: bank.is_gathered(n), seconds=COLLECT_S)
+        until(lambda n=number: bank.are_robot_records_published(n), seconds=COLLECT_S)
     tasks = json.loads(bank.ask("robot", "yu", "tasks", "--json")[1])["tasks"]
     left = [t for t in tasks if t["state"] != "done"]
     check("each system is read for every loan", not left, left)
     check("every loan's round is on the chain, once",
-          all(len(bank.records(n)) == 1 for n in numbers))
+          all(len(bank.collected_records(n)) == 1 for n in numbers))
 
 
 def unknown_facts(world, suit):
@@ -44,7 +45,7 @@ def unknown_facts(world, suit):
 
 def check_papers(bank, world, check, reference):
     folder = bank.chain.folder / reference
-    status, shown = bank.case("feng", "show", reference, "--files", folder)
+    status, shown = bank.run_case_command("feng", "show", reference, "--files", folder)
     suit = json.loads((folder / "matter.json").read_text("utf-8"))
     lacking = {(d["name"], fact) for d in suit["defendants"] if d["kind"] == "person"
                for fact in FACTS if not d.get(fact)}
@@ -58,30 +59,32 @@ def check_papers(bank, world, check, reference):
 
 
 def check_suits(bank, world, check, numbers):
-    drafts = bank.draft(*numbers)
+    drafts = bank.draft_suits(*numbers)
     check("all are screened", set(drafts) == set(numbers), drafts)
-    check_conflicts(world, check, drafts)
-    others = [d for d in drafts.values() if conflict_grade(d) != "stop"
+    check_planted_conflicts(world, check, drafts)
+    others = [d for d in drafts.values() if conflict_severity(d) != "stop"
               and d["outcome"] != "drafted"]
     check("of the others none lacks a fact; some are not due yet", all(
         {f["code"] for f in d["findings"] if f["level"] == "停止"} == {"not_due"} for d in others),
           others)
-    drafts |= bank.draft(*(n for n, d in drafts.items() if conflict_grade(d) == "stop"), *DECISIONS)
+    drafts |= bank.draft_suits(*(n for n, d in drafts.items() if conflict_severity(d) == "stop"),
+                               *DECISIONS)
     ready = [d for d in drafts.values() if d["outcome"] == "drafted"]
     for draft in ready[:3]:
         check_papers(bank, world, check, draft["reference"])
-    approved = [bank.case("feng", "approve", d["reference"], "--confirm") for d in ready]
+    approved = [bank.run_case_command("feng", "approve", d["reference"], "--confirm")
+                for d in ready]
     check("a second person approves them", ready and all(s == 0 for s, _ in approved), approved)
 
 
 def try_layout(check, layout):
     with Consortium() as chain:
-        data = make_data(chain.folder / "data", LOANS)
+        data = write_sandbox_loans(chain.folder / "data", LOANS)
         with LegacySystems(data, layout, free_ports(1)) as world:
-            bank = Bank(chain, world)
+            bank = BankWithRobots(chain, world)
             chain.start_all()
             assert count(chain.submit(data), "refused") == 0
-            bank.lend_accounts({flow: world.account(flow) for flow in SYSTEMS})
+            bank.register_robot_accounts({flow: world.write_account_file(flow) for flow in SYSTEMS})
             numbers = sorted(n for n, loan in world.ledger.loans.items() if loan["days"] > 0)
             collect(bank, check, numbers)
             check_suits(bank, world, check, numbers)
@@ -90,8 +93,8 @@ def try_layout(check, layout):
 
 
 def main():
-    require_file("/usr/bin/chromedriver", "ChromeDriver")
-    need_engine()
+    skip_unless_file_exists("/usr/bin/chromedriver", "ChromeDriver")
+    skip_without_ocr_engine()
     check = Checks()
     both = ["1", "2"] if os.environ.get("GUZHENG_SOAK") else ["2"]
     for layout in sys.argv[1:] or both:

@@ -14,11 +14,11 @@ from pathlib import Path
 
 from PIL import Image, ImageDraw
 
-from support.bank.bank_pages import PASSWORD, READ_S, Pages
+from support.bank.bank_pages import PASSWORD, READ_S, BankPageClient
 from support.consortium import (PROGRAM, ROOT, SKIPPED, Checks, Consortium, free_ports, run)
 from support.evidence_client import Api
-from support.loans.fixtures import write_overdue
-from support.local_socket import LocalConnection
+from support.loans.generated_loans import write_overdue_loans
+from support.local_socket import UnixHttpConnection
 from support.waiting import is_listening, until
 
 import suit_facts
@@ -35,7 +35,7 @@ class Robot:
         self.path, self.lease = path, 0
 
     def call(self, act, **more):
-        connection = LocalConnection(self.path)
+        connection = UnixHttpConnection(self.path)
         said = {"act": act, "robot": "r", "lease": self.lease, **more}
         connection.request("POST", "/control/robots", json.dumps(said),
                            {"Content-Type": "application/json"})
@@ -98,7 +98,7 @@ def overdue_loans(chain):
     """Loans in default with their files: {contract number: {name: path}}. A person's comes first,
     then a firm's, in whatever order a folder lists them."""
     folder = chain.folder / "overdue"
-    write_overdue(folder)
+    write_overdue_loans(folder)
     for path in folder.glob(f"*/files/*-{STRUCK}"):
         strike_licence(path)
     loans = {}
@@ -291,7 +291,7 @@ def check_release(chain, pages, check, number, picture):
     """A scan and its corrections come to a loan's records, whatever kinds the bank has."""
     before, name = readings(chain), f"{number}.jpg"
     Robot(chain.socket).bring(number, {name: again(picture, quality=85)})
-    paper = pages.read_all(name)[name]
+    paper = pages.wait_for_ocr(name)[name]
     check("what the round has read is not read again", readings(chain) == before)
     shown = pages.ask("GET", f"recognitions/{paper['id']}")[1]
     texts = {f["name"]: f["text"] for f in shown["fields"]}
@@ -342,7 +342,7 @@ def check_guarantor_below(chain, pages, check, number, files):
     for top, name in ((100, "id-front.jpg"), (900, "guarantor-id-front.jpg")):
         sheet.paste(Image.open(files[name]), (180, top))
     Robot(chain.socket).bring(number, {"两人.jpg": saved(sheet, "JPEG")})
-    paper = pages.read_all("两人.jpg")["两人.jpg"]
+    paper = pages.wait_for_ocr("两人.jpg")["两人.jpg"]
     fields = pages.ask("GET", f"recognitions/{paper['id']}")[1]["fields"]
     name = next(f["text"] for f in fields if f["name"] == "姓名（第1页第2份）")
     check("a second card on a sheet is named with its place and its holder",
@@ -371,7 +371,7 @@ def check_struck_code(chain, pages, check, number, files):
 
 def pages_once_open(port):
     until(lambda: is_listening(port))
-    return Pages(port)
+    return BankPageClient(port)
 
 
 def check_releases(chain, port, check, loans):
@@ -407,13 +407,13 @@ def main():
             "巨幅.png": saved(Image.new("1", (12000, 12000)), "PNG"),
             "坏的.jpg": again(files["id-back.jpg"])[:900],
             "说明.txt": "不是影像".encode(), "菜单.pdf": saved(menu, "PDF")})
-        pages = Pages(port)
+        pages = BankPageClient(port)
         check_halt(chain, pages, check, number)
         listed = wait_for_halt(pages, "poppler")
         check("a PDF waits for the programs that it needs",
               listed["reading"] == 1 and "poppler" in listed["halt"], listed)
         hidden.unlink()
-        papers = pages.read_all()
+        papers = pages.wait_for_ocr()
         check("then it goes on", pages.ask("GET", "recognitions")[1]["halt"] == "")
         states = {name: p["state"] for name, p in papers.items()}
         check("each has the state that it deserves", states == {
@@ -424,7 +424,7 @@ def main():
               and "请用 JPEG" in papers["动图.gif"]["why"], papers)
         check("another firm's licence is told", "不一致" in papers["执照.jpg"]["why"], papers)
         check("staff of another branch see none",
-              Pages(port, "other").ask("GET", "recognitions")[1]["recognitions"] == [])
+              BankPageClient(port, "other").ask("GET", "recognitions")[1]["recognitions"] == [])
         other = papers["执照.jpg"]["id"]
         read = pages.ask("GET", f"recognitions/{other}")[1]["fields"]
         right = {f["name"]: f["text"] for f in read}
@@ -434,7 +434,7 @@ def main():
 
         number, name = loan_with(chain.folder / "overdue", "𠮷")
         Robot(chain.socket).bring(number, {"稀字.jpg": again(loans[number]["licence.jpg"])})
-        paper = pages.read_all("稀字.jpg")["稀字.jpg"]
+        paper = pages.wait_for_ocr("稀字.jpg")["稀字.jpg"]
         check("the loan settles a name that no network can read", paper["state"] == "recorded",
               paper)
         shown = pages.ask("GET", f"recognitions/{paper['id']}")[1]

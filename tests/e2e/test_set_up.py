@@ -8,7 +8,7 @@ import shutil
 import subprocess
 
 from support.consortium import COURTS, PROGRAM, Checks, count, run
-from support.install.new_consortium import BANK, NewConsortium, must
+from support.install.new_consortium import BANK, InstalledConsortium, must_run_guzheng
 from support.waiting import until
 
 URL = "http://10.1.0.2:18080"
@@ -49,9 +49,9 @@ def check_arguments(new, check):
 
 
 def check_gathering(new, check):
-    bank, high, *others = new.descriptions()
-    must("init-court", "--name", "court.x", "--url", URL, "--suite", "intl", "--folder",
-         new.folder / "intl")
+    bank, high, *others = new.member_description_files()
+    must_run_guzheng("init-court", "--name", "court.x", "--url", URL, "--suite", "intl", "--folder",
+                     new.folder / "intl")
     renamed = new.folder / "renamed.json"
     renamed.write_text(json.dumps({**json.loads(high.read_text()), "organisation": "court.x"}))
     for files, words in [([high, *others], "缺少银行"), ([bank], "缺少法院"),
@@ -63,7 +63,8 @@ def check_gathering(new, check):
                                    *files], words)
     check_refused(new, check, ["init-chain", "--witnessed", "--folder", new.shared, bank, high],
                   "已存在")
-    must("init-chain", "--witnessed", "--folder", new.folder / "again", *others, high, bank)
+    must_run_guzheng("init-chain", "--witnessed", "--folder", new.folder / "again", *others, high,
+                     bank)
     check("the order of the descriptions does not matter",
           (new.folder / "again/policy").read_bytes() == new.policy.read_bytes())
     check("nothing that is handed on has a private key", not any(
@@ -71,22 +72,23 @@ def check_gathering(new, check):
 
 
 def check_joining(new, check):
-    _, *courts = new.descriptions()
+    _, *courts = new.member_description_files()
     twin = new.folder / "twin"
-    must("init-bank", "--name", BANK, "--url", new.addresses["bank"], "--folder", twin)
-    must("init-chain", "--witnessed", "--folder", twin / "C", twin / f"{BANK}.json", *courts[1:])
-    check_refused(new, check, new.second_step("bank", twin / "C"), "不是本机的")
-    check_refused(new, check, new.second_step(COURTS[0], twin / "C"), "缺少本机构")
+    must_run_guzheng("init-bank", "--name", BANK, "--url", new.addresses["bank"], "--folder", twin)
+    must_run_guzheng("init-chain", "--witnessed", "--folder", twin / "C", twin / f"{BANK}.json",
+                     *courts[1:])
+    check_refused(new, check, new.join_command("bank", twin / "C"), "不是本机的")
+    check_refused(new, check, new.join_command(COURTS[0], twin / "C"), "缺少本机构")
     for name in "policy", "genesis.json":
         altered = shutil.copytree(new.shared, new.folder / f"altered-{name}")
         (altered / name).write_text((altered / name).read_text().replace("courts 2", "courts 1"))
-        check_refused(new, check, new.second_step("bank", altered), f"{name} 与")
+        check_refused(new, check, new.join_command("bank", altered), f"{name} 与")
     own = (new.bank / "http.pem").read_bytes()
     (new.bank / "http.pem").write_bytes((twin / "http.pem").read_bytes())
-    check_refused(new, check, new.second_step("bank"), "不是第一步生成的")
+    check_refused(new, check, new.join_command("bank"), "不是第一步生成的")
     (new.bank / "http.pem").write_bytes(own)
     (new.bank / "nginx.conf").write_text("# somebody's own\n")
-    check_refused(new, check, new.second_step("bank"), "不会覆盖")
+    check_refused(new, check, new.join_command("bank"), "不会覆盖")
     (new.bank / "nginx.conf").unlink()
 
 
@@ -107,8 +109,8 @@ def check_faults(new, check):
             (folder / "court/.init-unfinished").touch()
             check_refused(new, check, second, "尚未执行第一步")
             check("what a killed run left is cleared", "清除" in run(*first).stderr)
-            must("init-chain", "--witnessed", "--folder", folder / "C", new.descriptions()[0],
-                 folder / "witness/court.f.json")
+            must_run_guzheng("init-chain", "--witnessed", "--folder", folder / "C",
+                             new.member_description_files()[0], folder / "witness/court.f.json")
     return None
 
 
@@ -145,14 +147,14 @@ def check_lost_master(new, check):
     new.stop_all()
     for name in "config.yaml", "master.key":
         (new.bank / name).unlink()
-    check_refused(new, check, new.second_step("bank"), "但缺少主密钥")
+    check_refused(new, check, new.join_command("bank"), "但缺少主密钥")
 
 
 def main():
     check = Checks()
-    with NewConsortium() as new:
+    with InstalledConsortium() as new:
         check_arguments(new, check)
-        digests = re.findall(r"H\(\S+\) = \w{64}", new.create())
+        digests = re.findall(r"H\(\S+\) = \w{64}", new.create_keys_and_chain())
         check_gathering(new, check)
         check_joining(new, check)
         check_faults(new, check)
@@ -162,8 +164,8 @@ def main():
         check("bank and platform are told to name keepers, not to copy the master keys by hand",
               all("保管人" in said and "抄存" not in said for said in joined[:2]), joined[:2])
         for name in "bank", COURTS[0]:
-            check_refused(new, check, new.first_step(name), "已存在")
-            check_refused(new, check, new.second_step(name), "已加入")
+            check_refused(new, check, new.init_command(name), "已存在")
+            check_refused(new, check, new.join_command(name), "已加入")
         secrets = [*new.chain.rglob("*.pem"), *new.chain.rglob("*.key")]
         check("keys are their owner's alone", len(secrets) == 18
               and all(path.stat().st_mode & 0o077 == 0 for path in secrets), secrets)

@@ -8,19 +8,20 @@ from contextlib import suppress
 from unittest.mock import patch
 
 from support.bank.case_commands import PASSWORDS
-from support.case_news import tell
+from support.case_system_events import report_case_event
 from support.consortium import Checks, Consortium, free_ports
-from support.court.court_client import PDF, Filer, Key, document, item
-from support.court.courts import file_all, filings
-from support.court.decisions import paragraphs_of, pdf_of, prefilled_values, sealed_pdf
-from support.loans.plan_example import GUARANTOR, PART, push_example
-from support.loans.scripted_loan import CourtStaff
-from support.party import Visitor
+from support.court.court_client import PDF, FilingClient, SigningKey, evidence_item, filing_document
+from support.court.court_services import file_and_accept_suits, filing_statuses
+from support.court.judgment_files import (
+    docx_paragraphs, draft_to_pdf, make_court_pdf, prefilled_values)
+from support.defendant_portal import DefendantClient
+from support.loans.guaranteed_loan import GUARANTOR, PART, push_guaranteed_loan
+from support.loans.scripted_loan import CourtStaffClient
 from support.robots.faulty_proxy import FaultyProxy
 from support.suits import motions
-from support.suits.settlements import Loan, SettlementSetup, text_of
+from support.suits.settlements import LoanToSettle, SettlementSetup, pdf_text
 from support.waiting import until
-from support.year.simulation import add_lines, set_clock, shifted_now
+from support.year.simulation import append_lines, set_simulated_date, simulated_unix_time
 
 LAWYER = "379999198704120115"
 TRANSCRIPT = ("笔录.pdf", PDF + b"%transcript")
@@ -35,9 +36,9 @@ class OlderPlatform(FaultyProxy):
         self.court_port, self.is_upgraded = court_port, False
         super().__init__(free_ports(1), court_port)
 
-    def pass_on(self, asked, port):
+    def forward_with_fault(self, asked, port):
         if self.is_upgraded or asked.path != "/v1/policy":
-            super().pass_on(asked, port)
+            super().forward_with_fault(asked, port)
             return
         with urllib.request.urlopen(f"http://127.0.0.1:{port}/v1/policy") as answer:
             content = json.dumps({**json.load(answer), "capabilities": []}).encode()
@@ -54,25 +55,25 @@ class Suit:
         self.w, self.loan, self.reference, self.court = w, loan, loan.suit, court
         self.path, self.case = f"suits/{loan.suit}", f"cases/ccb.sd/{loan.suit}"
         self.clerk, self.judge = (
-            CourtStaff(w.court_port, w.platform, role + loan.suit[-1], role, court)
+            CourtStaffClient(w.court_port, w.platform, role + loan.suit[-1], role, court)
             for role in ("clerk", "judge"))
         self.sign_in()
         self.numbers = {party["place"]: party["number"]
                         for party in self.clerk.ask(f"{self.case}/defendants")["parties"]}
         self.borrower, self.guarantor = min(self.numbers), max(self.numbers)
         self.enter("served", party=self.borrower)
-        until(loan.phone.standing)
+        until(loan.phone.suit_status)
         self.agree(**plan)
 
     def sign_in(self):
         for person in (self.clerk, self.judge):
             person.sign_in()
         port = self.w.courts.pages_port
-        self.officer, self.reviewer = (motions.Staff(port, name, PASSWORDS[name])
+        self.officer, self.reviewer = (motions.BankStaffClient(port, name, PASSWORDS[name])
                                        for name in ("yu", "feng"))
 
     def agree(self, **plan):
-        self.loan.act(self.loan.phone, "propose", **self.loan.plan(**plan))
+        self.loan.act(self.loan.phone, "propose", **self.loan.instalment_plan(**plan))
         self.loan.act(self.w.reviewer, "agree")
 
     def enter(self, code, *paper, **members):
@@ -83,7 +84,7 @@ class Suit:
                             **{f"liable.{self.guarantor}": liability})
 
     def offer(self):
-        offers = self.officer.must(f"{self.path}/motions")["offers"]
+        offers = self.officer.must_send(f"{self.path}/motions")["offers"]
         return next(offer for offer in offers if offer["kind"] == "settlement")
 
     def panel(self):
@@ -96,13 +97,13 @@ class Suit:
         case_number = self.clerk.ask(self.case)["case_number"]
         code = self.clerk.ask(f"{self.case}/defendants/{place}",
                               {"act": "hand_out", **agent})["code"]
-        visitor = Visitor(self.w.court_port + 1)
+        visitor = DefendantClient(self.w.court_port + 1)
         visitor.start_session(case_number=case_number, code=code,
                               number=LAWYER if agent else self.numbers[place])
         return visitor
 
     def is_refusal_told(self):
-        return "settlement_declined" in self.loan.todos()
+        return "settlement_declined" in self.loan.officer_todos()
 
     def form(self):
         return self.judge.ask(f"{self.case}/mediation")
@@ -111,25 +112,25 @@ class Suit:
         return self.judge.ask(f"{self.case}/mediation/draft", answers)
 
     def issue(self, answers, pdf=None):
-        paper = ("调解书.pdf", pdf or sealed_pdf(self.draft(answers)))
+        paper = ("调解书.pdf", pdf or draft_to_pdf(self.draft(answers)))
         return self.judge.send(f"{self.case}/mediation", answers, "paper/1", paper)
 
     def codes(self):
         return [entry["code"] for entry in self.judge.ask(self.case)["docket"]]
 
     def at_bank(self):
-        return self.officer.must(f"{self.path}/judged")
+        return self.officer.must_send(f"{self.path}/judged")
 
     def accept(self):
         stages = until(lambda: self.at_bank()["stages"],
                        lambda found: found and found[-1]["state"].startswith("法院判项"))
         act = stages[-1]["acts"][0]
-        self.officer.must(f"{self.path}/judged",
-                          {**prefilled_values(act), **act["with"], "act": act["key"]})
+        self.officer.must_send(f"{self.path}/judged",
+                               {**prefilled_values(act), **act["with"], "act": act["key"]})
 
     def wait_for_bank(self):
         version = self.judge.ask(self.case)["version"]
-        until(lambda: filings(self.w.desk)[self.reference]["version"] >= version)
+        until(lambda: filing_statuses(self.w.desk)[self.reference]["version"] >= version)
 
 
 def reply(visitor, motion, agrees, **more):
@@ -144,49 +145,52 @@ def check_on_paper(s):
     days = f"{s.path}/days"
 
     def sign(party):
-        s.officer.must(days, {"act": "enter", "event": "settlement_served", "on": s.w.day(0),
-                              "suit": s.reference, "party": party, "reason": "邮寄送达"})
-        return {row["code"] for row in s.officer.must(days)["rows"]}
+        s.officer.must_send(days, {"act": "enter", "event": "settlement_served",
+                                   "on": s.w.date_in_days(0),
+                                   "suit": s.reference, "party": party, "reason": "邮寄送达"})
+        return {row["code"] for row in s.officer.must_send(days)["rows"]}
 
     check("the event is among the likely ones",
-          "settlement_served" in s.officer.must(days)["possible"], motion)
+          "settlement_served" in s.officer.must_send(days)["possible"], motion)
     rows = sign("本行")
-    stages = s.officer.must(f"{s.path}/judged")["stages"]
+    stages = s.officer.must_send(f"{s.path}/judged")["stages"]
     acts = {act["key"] for stage in stages for act in stage["acts"]}
     check("收到调解书 leads to 登记调解书, with no appeal and no effect yet",
           "settlement" in acts and not acts & {"judgment", "appeal"}
           and not rows & {"appeal", "enforce"}, (acts, rows))
-    until(lambda: {"part_due", "effect_due"} <= set(s.loan.todos()))
+    until(lambda: {"part_due", "effect_due"} <= set(s.loan.officer_todos()))
     check("the phone has no 调解书 that he has not signed for",
           not s.loan.phone.ask(s.path)["standing"]["has_decision"])
     for party in places:
         rows = sign(party["name"])
-    until(lambda: "effect_due" not in s.loan.todos())
+    until(lambda: "effect_due" not in s.loan.officer_todos())
     standing = s.loan.phone.ask(s.path)["standing"]
     check("the last signature puts it in force, and the phone names no day before the terms",
           "enforce" in rows and not rows & {"appeal", "trial"} and standing["stage"] == "mediated"
           and standing["has_decision"] and not standing["last_days"], (rows, standing))
-    last = next(e for e in s.officer.must(days)["entered"] if places[-1]["name"] in str(e))
-    s.officer.must(days, {"act": "take_back", "record": last["record"], "reason": "登记有误"})
+    last = next(e for e in s.officer.must_send(days)["entered"] if places[-1]["name"] in str(e))
+    s.officer.must_send(days, {"act": "take_back", "record": last["record"], "reason": "登记有误"})
     check("a signature that is taken back ends the effect",
-          "enforce" not in {row["code"] for row in s.officer.must(days)["rows"]})
+          "enforce" not in {row["code"] for row in s.officer.must_send(days)["rows"]})
 
 
 def check_filing_api(s, filer):
     filer.put(PDF)
-    row, debtor = {"on": s.w.day(9), "amount": "1.00"}, {"party": s.borrower, "part": "debtor"}
-    plan = {"agreed_on": s.w.day(0), "counted_until": s.w.day(0), "agreement": 90,
+    row, debtor = {"on": s.w.date_in_days(9),
+                   "amount": "1.00"}, {"party": s.borrower, "part": "debtor"}
+    plan = {"agreed_on": s.w.date_in_days(0), "counted_until": s.w.date_in_days(0), "agreement": 90,
             "instalments": [row], "on_default": "all_due",
             "liable": [debtor, {"party": s.guarantor, "part": "none"}]}
     line = {"reference": "X", "kind": "settlement", "court": s.court, "about": s.reference,
-            "documents": [document("settlement_request", PDF)], "evidence": [item(90, PDF)]}
+            "documents": [filing_document("settlement_request", PDF)],
+            "evidence": [evidence_item(90, PDF)]}
     for pointers, wrong in (
             ([], {}), (["liable"], {"liable": [debtor]}), (["agreement"], {"agreement": 1}),
             (["liable/0/party", "liable/0/part", "liable"],
              {"liable": [{"party": 1, "part": "x"}]}),
             (["on_default", "instalments/0/amount", "instalments/1/on", "agreed_on"],
              {"on_default": "x", "instalments": [{**row, "amount": "0.00"}, row],
-              "agreed_on": s.w.day(1)}),
+              "agreed_on": s.w.date_in_days(1)}),
             (["principal"], {"principal": "1.01"})):
         [result] = filer.check({**line, "settlement": {**plan, **wrong}})
         found = {e["pointer"] for e in result.get("errors", []) if e["hinders"] == "receipt"}
@@ -205,15 +209,15 @@ def check_request(s):
     s.agree(first="2345.67")
     check("a release is pointed out, and another plan outdates the draft",
           "放弃对" in str(stale["notices"])
-          and "和解方案" in s.officer.must(motions.path_of(stale))["outdated"], stale)
+          and "和解方案" in s.officer.must_send(motions.motion_api_path(stale))["outdated"], stale)
     motions.act(s.officer, stale, "drop", reason="方案已变")
     motion = s.request()
     panel = until(s.panel, lambda shown: shown["comparison"] != "unchecked")
     check("the judge has the plan, who is liable, the verified agreement and a task",
-          panel["plan"]["instalments"][0] == {"on": s.w.day(10), "amount": "2345.67"}
+          panel["plan"]["instalments"][0] == {"on": s.w.date_in_days(10), "amount": "2345.67"}
           and [p["part"] for p in panel["parties"]] == ["debtor", "joint"]
           and panel["comparison"] == "matches" and "尚未同意" in s.tasks(), panel)
-    letter = text_of(s.officer.must(f"{motions.path_of(motion)}/papers/1"))
+    letter = pdf_text(s.officer.must_send(f"{motions.motion_api_path(motion)}/papers/1"))
     check("the letter has the same terms",
           "承担连带责任" in letter and "一并到期" in letter, letter)
     until(lambda: s.loan.phone.ask(s.path).get("awaits_reply"))
@@ -227,12 +231,12 @@ def check_replies(s, motion):
     s.enter("served", party=s.guarantor)
     shown = guarantor.get("suit")[1]["settlement"]
     check("a served one reads the plan and opens the agreement", shown["plan"] == s.panel()["plan"]
-          and "2345.67" in text_of(guarantor.get(f"suit/papers/{shown['agreement']['sm3']}")[1])
+          and "2345.67" in pdf_text(guarantor.get(f"suit/papers/{shown['agreement']['sm3']}")[1])
           and guarantor.get("suit/case.html")[0] == 200, shown)
     check("a consent takes no condition", [reply(guarantor, motion, agrees, text="但我不担保")[0]
                                            for agrees in (True, "yes")] == [400, 400])
     paper = reply(borrower, motion, True, instalments=[], is_in_court=True)[1]
-    signed = text_of(borrower.get(f"papers/{paper['number']}/file")[1])
+    signed = pdf_text(borrower.get(f"papers/{paper['number']}/file")[1])
     check("he signs the plan itself, and a repeat gives the same receipt",
           "2,345.67元" in signed and "同意上述方案☑" in signed
           and "is_in_court" not in paper["content"]
@@ -241,18 +245,18 @@ def check_replies(s, motion):
     until(s.is_refusal_told)
     check("a refusal releases nobody, and both the bank and the judge hear of it",
           s.panel()["parties"][1]["part"] == "joint" and "不同意调解方案" in s.tasks()
-          and until(lambda: "不愿再担保" in str(s.officer.must(f"{s.path}/course")))
+          and until(lambda: "不愿再担保" in str(s.officer.must_send(f"{s.path}/course")))
           and "不愿再担保" not in str(borrower.get("suit")) + str(borrower.get("others")))
     entered = {"act": "settlement_reply", "request": motion["reference"], "agrees": True,
-               "is_in_court": True, "on": s.w.day(0)}
+               "is_in_court": True, "on": s.w.date_in_days(0)}
     s.clerk.ask(f"{s.case}/defendants/{s.guarantor}", entered, "paper/1")
     until(lambda: not s.is_refusal_told())
     check("he changes his mind in court", s.panel()["parties"][1]["reply"]["way"] == "hearing"
           and "均已同意" in s.tasks())
     s.clerk.ask(f"{s.case}/defendants/{s.borrower}", {
         "act": "appoint", "name": "顾明", "number": LAWYER, "relation": "律师",
-        "until": s.w.day(90), "powers": "general"})
-    second = CourtStaff(s.w.court_port, s.w.platform, "second", "clerk", s.court)
+        "until": s.w.date_in_days(90), "powers": "general"})
+    second = CourtStaffClient(s.w.court_port, s.w.platform, "second", "clerk", s.court)
     second.sign_in()
     second.ask(f"{s.case}/defendants/{s.borrower}", {"act": "allow", "agent": 1})
     check("an agent needs special powers",
@@ -269,7 +273,7 @@ def check_new_requests(s, first, borrower):
     check("a new request replaces the first, with its replies and the consent",
           not any("reply" in p for p in panel["parties"]) and "consent" not in panel
           and reply(borrower, first, True)[0] == 409 and not replaced["defects"]
-          and "stopped" not in s.loan.todos(), (panel, replaced))
+          and "stopped" not in s.loan.officer_todos(), (panel, replaced))
     acts = f"filings/ccb.sd/{second['reference']}/acts"
     refusal = {"act": "refuse", "text": "方案损害他人权益"}
     check("only a judge declines to mediate, and he needs a reason but no ruling", [
@@ -280,7 +284,7 @@ def check_new_requests(s, first, borrower):
     check("all sides learn that", refused["note"] == refusal["text"] and "调解" not in s.tasks()
           and borrower.get("suit")[1]["settlement"]["stage"] == "declined"
           and reply(borrower, second, True)[0] == 409, s.tasks())
-    s.loan.pay("45.67", occurred_at=f"{s.w.day(-1)} 09:00:00")
+    s.loan.pay("45.67", occurred_at=f"{s.w.date_in_days(-1)} 09:00:00")
     third = s.request()
     check("a payment that the offer did not know of is taken off the first instalment",
           s.panel()["plan"]["instalments"][0]["amount"] == "2300.00", s.panel())
@@ -289,11 +293,12 @@ def check_new_requests(s, first, borrower):
 
 def check_backing_out(s, motion, borrower):
     with suppress(ConnectionError):  # Courts makes the case system drop some of its answers.
-        tell(s.w.courts.case_port, s.judge.ask(s.case)["case_number"], "裁判", kind="民事调解书")
+        report_case_event(s.w.courts.case_port, s.judge.ask(s.case)["case_number"], "裁判",
+                          kind="民事调解书")
     until(lambda: "decision" in s.codes())
     known = prefilled_values(s.judge.ask(f"{s.case}/operative"))
     check("a 调解书 that the case system reports gets the plan in 确认判项, and binds nobody yet",
-          known["instalments"].startswith(f"{s.w.day(10)} 2300.00\n")
+          known["instalments"].startswith(f"{s.w.date_in_days(10)} 2300.00\n")
           and not [key for key in known if key.startswith("liable")], known)
     s.enter("decision_served", party=s.borrower)
     code = reply(borrower, motion, False)[0]
@@ -304,7 +309,8 @@ def check_backing_out(s, motion, borrower):
     check("he backs out before the last signature, and the 调解书 does not take effect", code == 200
           and "反悔" in page["heading"] and not page["decision"]["can_confirm"], page["heading"])
     s.judge.ask(f"{s.case}/operative", {
-        **known, "instalments": known["instalments"].replace(s.w.day(10), s.w.day(17)),
+        **known,
+        "instalments": known["instalments"].replace(s.w.date_in_days(10), s.w.date_in_days(17)),
         f"liable.{s.borrower}": "还款", f"liable.{s.guarantor}": "连带责任", "delay": "照计",
         "reason": "代班", "uncompared_reason": "扫描件"})
     held_back = borrower.get("suit")[1]["served"]["judgment"]
@@ -319,11 +325,12 @@ def check_backing_out(s, motion, borrower):
     s.accept()
     pay = s.loan.phone.ask("home")["loans"][0]["pay"]
     check("the phone names a deferred instalment only once the officer has accepted it",
-          (pay["by"], pay["amount"]) == (s.w.day(17), "2300.00"), pay)
+          (pay["by"], pay["amount"]) == (s.w.date_in_days(17), "2300.00"), pay)
     s.loan.pay("100.00")
     pay = until(lambda: s.loan.phone.ask("home")["loans"][0]["pay"], lambda later: later != pay)
     check("a payment later on the offer's day counts once towards the first instalment",
-          known["counted_until"] == s.w.day(-1) and pay["amount"] == "2200.00", (known, pay))
+          known["counted_until"] == s.w.date_in_days(-1) and pay["amount"] == "2200.00",
+          (known, pay))
 
 
 def check_typed_terms(s):
@@ -336,16 +343,16 @@ def check_typed_terms(s):
                **{f"liable.{place}": "还款" for place in s.numbers},
                "consent": "原告已当庭同意，记入笔录", "reason": "代班",
                "effect": "各方已在笔录上签名，本院确认后即生效"}
-    s.w.refuses("terms need a time to pay",
-                s.judge.send(f"{s.case}/mediation/draft", answers), 400, "履行天数")
+    s.w.check_refused("terms need a time to pay",
+                      s.judge.send(f"{s.case}/mediation/draft", answers), 400, "履行天数")
     answers["days"] = "30"
-    s.w.refuses("without a plan the judge says how the plaintiff has consented",
-                s.issue({**answers, "consent": ""}, PDF), 400, "原告的意见")
-    text = "".join(paragraphs_of(s.draft(answers)))
+    s.w.check_refused("without a plan the judge says how the plaintiff has consented",
+                      s.issue({**answers, "consent": ""}, PDF), 400, "原告的意见")
+    text = "".join(docx_paragraphs(s.draft(answers)))
     done, page = s.issue(answers), s.judge.ask(s.case)
     check("typed terms pass the comparison, and take effect at once if the parties agree so",
           done == (200, {"is_compared": True}) and page["decision"]["stage"] == "confirmed"
-          and page["decision"]["pay_until"] == s.w.day(30) and "经本院主持调解" in text
+          and page["decision"]["pay_until"] == s.w.date_in_days(30) and "经本院主持调解" in text
           and answers["other"] in text and "没有可预填" in str(form["warnings"]), (done, text))
 
 
@@ -365,7 +372,7 @@ def check_all_sides(s, step, visitors):
           and days <= {None, NEXT[0]}, (borrower, guarantor, days))
 
     def instalments_due():
-        return [(duty["on"], duty.get("amount")) for duty in s.loan.todos().values()
+        return [(duty["on"], duty.get("amount")) for duty in s.loan.officer_todos().values()
                 if "instalment" in duty["code"]]
 
     until(instalments_due, lambda found: found == [NEXT])
@@ -387,21 +394,23 @@ def check_issuing(s, motion, visitors):
         answers[key] for key in ("principal", "fee", "counted_until", f"liable.{s.guarantor}")
     ] == ["100000.00", "1156.26", "2026-01-11", "连带责任"], answers)
     before, freed = s.codes(), {**answers, f"liable.{s.guarantor}": "不承担责任"}
-    s.w.refuses("a clerk issues nothing", s.clerk.send(f"{s.case}/mediation"), 403, "")
-    s.w.refuses("a reply that the judge has not seen stops him",
-                s.issue({**answers, "version": form["version"]}), 409, "已有变更")
-    s.w.refuses("other terms need the plaintiff's consent", s.issue(freed), 409, "原告当庭同意")
-    check("their draft says so", "尚未登记原告的同意" in str(paragraphs_of(s.draft(freed))))
-    edited = [text.replace("1月20日", "1月21日") for text in paragraphs_of(s.draft(answers))]
-    s.w.refuses("an edited day is noticed", s.issue(answers, pdf_of(edited)), 400, "2026年1月20日")
-    s.w.refuses("a day before the suit is refused", s.issue({**answers, "on": s.w.day(-1)}), 400,
-                "早于收件日期")
+    s.w.check_refused("a clerk issues nothing", s.clerk.send(f"{s.case}/mediation"), 403, "")
+    s.w.check_refused("a reply that the judge has not seen stops him",
+                      s.issue({**answers, "version": form["version"]}), 409, "已有变更")
+    s.w.check_refused("other terms need the plaintiff's consent", s.issue(freed), 409,
+                      "原告当庭同意")
+    check("their draft says so", "尚未登记原告的同意" in str(docx_paragraphs(s.draft(freed))))
+    edited = [text.replace("1月20日", "1月21日") for text in docx_paragraphs(s.draft(answers))]
+    s.w.check_refused("an edited day is noticed", s.issue(answers, make_court_pdf(edited)), 400,
+                      "2026年1月20日")
+    s.w.check_refused("a day before the suit is refused",
+                      s.issue({**answers, "on": s.w.date_in_days(-1)}), 400, "早于收件日期")
     check("a refusal enters nothing", s.codes() == before, s.codes())
     done = s.issue(answers)
     check("the unedited draft becomes the decision, the granted request and the terms",
           done == (200, {"is_compared": True}) and s.codes() == [*before, "decision", "operative"]
           and s.judge.ask(s.case)["requests"][0]["state"] == "accepted", (done, s.codes()))
-    s.w.refuses("there is no second one", s.issue(answers, PDF), 409, "已有裁判")
+    s.w.check_refused("there is no second one", s.issue(answers, PDF), 409, "已有裁判")
     return answers
 
 
@@ -416,8 +425,9 @@ def check_void(s, motion, visitors):
     until(s.is_refusal_told)
     stages = [one["stage"] for one in (*served, s.loan.phone.ask(s.path)["standing"])]
     check("no page treats the 调解书 as holding", "mediated" not in stages
-          and s.loan.terms()["state"] == "agreed" and not s.at_bank()["stages"]
-          and not {"part_due", "effect_due"} & set(s.loan.todos()), (stages, s.loan.todos()))
+          and s.loan.settlement_terms()["state"] == "agreed" and not s.at_bank()["stages"]
+          and not {"part_due", "effect_due"} & set(s.loan.officer_todos()),
+          (stages, s.loan.officer_todos()))
     s.enter("struck", entry=s.codes().index("decision") + 1, text="担保人反悔")
     check_all_sides(s, "struck", visitors)
     check("the judge can issue it again, and is warned", "周建不同意" in str(s.form()["warnings"]))
@@ -440,7 +450,7 @@ def check_example(s):
     for place in (1, s.borrower):
         s.enter("decision_served", party=place)
     check_all_sides(s, "issued again", visitors)
-    s.w.restart_in(3)
+    s.w.restart_days_later(3)
     s.w.courts.start("court")
     s.sign_in()
     for phone in (s.loan.phone, *s.loan.guarantors):
@@ -462,17 +472,17 @@ def check_example(s):
 
 
 def main():
-    set_clock("2026-01-12")
+    set_simulated_date("2026-01-12")
     with Consortium() as chain, OlderPlatform(chain.base_port + 5) as line:
-        key = Key(chain.folder / "filer.pem", "ccb.sd")
-        add_lines(chain.chain / "court-high/platform.yaml", f"  - key: {key.vkey}")
+        key = SigningKey(chain.folder / "filer.pem", "ccb.sd")
+        append_lines(chain.chain / "court-high/platform.yaml", f"  - key: {key.vkey}")
         w = SettlementSetup(chain, check, line)
-        loans = [Loan(w, place) for place in range(2)]
-        pushed = push_example(chain.api_port, 0)
+        loans = [LoanToSettle(w, place) for place in range(2)]
+        pushed = push_guaranteed_loan(chain.api_port, 0)
         w.parties = [{"合同编号": pushed.no, "证件号码": number}
                      for number in (pushed.who, GUARANTOR["id_number"])]
-        loans.append(Loan(w, 0))
-        filed = file_all(w.desk, w.courts, [loan.suit for loan in loans])
+        loans.append(LoanToSettle(w, 0))
+        filed = file_and_accept_suits(w.desk, w.courts, [loan.suit for loan in loans])
         plans = [{"first": "1234.56"}, {"first": "1234.56"}, {"ahead": 8}]
         online, on_paper, example = (Suit(w, loan, filed[loan.suit]["court"], **plan)
                                      for loan, plan in zip(loans, plans, strict=True))
@@ -480,8 +490,8 @@ def main():
         check_typed_terms(on_paper)
         line.is_upgraded = True
         chain.has_no_alarm("court_outdated")
-        with patch("time.time", return_value=shifted_now()):
-            check_filing_api(online, Filer(line.court_port, key))
+        with patch("time.time", return_value=simulated_unix_time()):
+            check_filing_api(online, FilingClient(line.court_port, key))
         first = check_request(online)
         borrower = check_replies(online, first)
         check_backing_out(online, check_new_requests(online, first, borrower), borrower)

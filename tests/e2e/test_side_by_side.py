@@ -6,11 +6,11 @@ from pathlib import Path
 
 from support.consortium import PROGRAM, Checks, Consortium, run
 from support.evidence_client import open_api, repayment, wait_published
-from support.install.two_releases import ADDING, DROPPING, link_later_program
+from support.install.two_releases import ADDING, DROPPING, link_with_extra_migrations
 
 
 def hold_by_later(chain, steps, record):
-    later = link_later_program(Path(PROGRAM).parent, chain.folder, steps)
+    later = link_with_extra_migrations(Path(PROGRAM).parent, chain.folder, steps)
     subprocess.run([later, "hold", "add", "--config", chain.chain / "bank/config.yaml",
                     "--record", record, "--reason", "新版本所记", "--by", "测试"], check=True)
 

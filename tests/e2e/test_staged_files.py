@@ -6,20 +6,21 @@ import json
 import re
 from itertools import count
 
-from support.bank.case_commands import Desk
+from support.bank.case_commands import CaseCommands
 from support.consortium import Checks, free_ports
 from support.court.court_client import (
-    PDF, ROOT, SLOTS, Platform, document, item, party, record, suit)
-from support.court.court_commands import Desk as CourtDesk
-from support.court.court_commands import RULING, status
-from support.court.court_restore import Pages
+    PDF, ROOT, SLOTS, CourtPlatform, build_filing, evidence_item, filing_document, filing_party,
+    record_contract)
+from support.court.court_commands import CourtCommands
+from support.court.court_commands import RULING, filing_status
+from support.court.court_restore import CourtPageClient
+from support.defendant_portal import PHOTO, DefendantPortal
 from support.evidence_client import Api
-from support.loans.scripted_loan import Staff
-from support.object_stores import Gateway, Moto, set_rows
-from support.party import PHOTO, PartyPage
-from support.suits.defendant_phones import Phone
+from support.loans.scripted_loan import StaffClient
+from support.object_stores import FaultyS3Proxy, MotoStore, set_rows
+from support.suits.defendant_phone_checks import DefendantPhone
 from support.waiting import until
-from support.year.simulation import add_lines
+from support.year.simulation import append_lines
 
 from add_borrowers import parties
 from agreements import PERSONAL_CREDIT
@@ -52,7 +53,7 @@ class Held:
         try:
             return send(), writes
         finally:
-            self.gateway.mend()
+            self.gateway.stop_failures()
 
     def stores(self, what, send):
         answer, writes = self.run(send, self.other_write)
@@ -66,12 +67,12 @@ class Held:
 
 
 def check_customers(chain, gateway, desk, port):
-    officer, protection, chief = (Staff(port, desk.config, role, role)
+    officer, protection, chief = (StaffClient(port, desk.config, role, role)
                                   for role in ("officer", "protection", "chief"))
     for person in (officer, protection, chief):
         person.sign_in()
     row, numbers = next(parties(chain.folder / "overdue")), count()
-    phone, today = Phone(desk, port, row["证件号码"]), officer.ask("session")["today"]
+    phone, today = DefendantPhone(desk, port, row["证件号码"]), officer.ask("session")["today"]
     loan = until(lambda: phone.ask("home")["loans"])[0]["id"]
 
     def push():
@@ -123,24 +124,25 @@ def check_customers(chain, gateway, desk, port):
 
 
 def check_defendants(chain, gateway, page, port):
-    filer, (certificate, contract) = chain.filer(), record(chain)
-    CourtDesk(chain)
+    filer, (certificate, contract) = chain.filing_client(), record_contract(chain)
+    CourtCommands(chain)
     for content in (certificate, contract, PDF):
         filer.put(content)
-    filer.post(suit("S", batch="sandbox:accept", evidence=[item(1, contract, certificate)],
-                    participants=[party("plaintiff", "91379999MA00000016", name="示例银行"),
-                                  party("defendant", DEFENDANT, name="罗春燕", type="person")],
-                    documents=[document(slot, PDF) for slot in SLOTS]))
-    number = until(lambda: status(filer, "S").get("case_number"))
-    clerk, judge = Pages(port, "clerk"), Pages(port, "judge")
-    held = Held(gateway, lambda: page.ask_ticket(number, DEFENDANT)[0] < 300)
+    filer.post(build_filing(
+        "S", batch="sandbox:accept", evidence=[evidence_item(1, contract, certificate)],
+        participants=[filing_party("plaintiff", "91379999MA00000016", name="示例银行"),
+                      filing_party("defendant", DEFENDANT, name="罗春燕", type="person")],
+        documents=[filing_document(slot, PDF) for slot in SLOTS]))
+    number = until(lambda: filing_status(filer, "S").get("case_number"))
+    clerk, judge = CourtPageClient(port, "clerk"), CourtPageClient(port, "judge")
+    held = Held(gateway, lambda: page.request_sign_in_ticket(number, DEFENDANT)[0] < 300)
 
     def enter(who, path, scan=None, **body):
         return lambda: who.call("POST", f"cases/ccb.sd/S/{path}", body,
                                 scan and {"paper/1": ("scan.pdf", scan)})
     today = clerk.call("GET", "session")[1]["today"]
     assert enter(clerk, "docket", code="served", on=today, party=2)()[0] == 200
-    visitor = page.visitor(number, DEFENDANT)
+    visitor = page.sign_in_defendant(number, DEFENDANT)
 
     def hand_in(name):
         return lambda: visitor.submit("hand_in", LARGE, name=name, text="还款")
@@ -156,22 +158,23 @@ def check_defendants(chain, gateway, page, port):
 
 
 def main():
-    with Moto() as store, Platform() as chain:
-        gateway, desk, page, port = Gateway(store), Desk(chain), PartyPage(chain), free_ports(2)
+    with MotoStore() as store, CourtPlatform() as chain:
+        gateway, desk, page, port = FaultyS3Proxy(store), CaseCommands(chain), DefendantPortal(
+            chain), free_ports(2)
         rules = json.loads((ROOT / "data/court/policy-1.json").read_bytes())
         (chain.place / "rules").mkdir()
         (chain.place / "rules/1.json").write_text(json.dumps({**rules, "sandbox": True}), "utf-8")
         keys = {use: (chain.place / f"{use}.vkey").read_text().strip()
                 for use in ("http", "receipt")}
-        add_lines(desk.config, f"pages_port: {port}", "court_base: https://court.example",
-                  f"court_url: http://127.0.0.1:{chain.court_port}", "court_key: http.pem",
-                  *(f"court_{use}_keys: ['{key}']" for use, key in keys.items()),
-                  "court_read_every: 1s")
-        add_lines(chain.place / "platform.yaml", "policies: rules", f"pages_port: {port + 1}")
+        append_lines(desk.config, f"pages_port: {port}", "court_base: https://court.example",
+                     f"court_url: http://127.0.0.1:{chain.court_port}", "court_key: http.pem",
+                     *(f"court_{use}_keys: ['{key}']" for use, key in keys.items()),
+                     "court_read_every: 1s")
+        append_lines(chain.place / "platform.yaml", "policies: rules", f"pages_port: {port + 1}")
         for config in (desk.config, chain.place / "platform.yaml"):
             set_rows(config, **gateway.rows)
         desk.set_up()
-        chain.open_court()
+        chain.start_platform()
         check_customers(chain, gateway, desk, port)
         check_defendants(chain, gateway, page, port + 1)
     check.finish()

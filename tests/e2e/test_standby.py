@@ -8,8 +8,9 @@ import time
 
 from support import hosts
 from support.consortium import SKIPPED, Checks, run
-from support.install.database_hosts import DatabaseHosts
-from support.recovery.outage_load import Callers, OutageSetup, check_filed, check_pushed
+from support.install.database_hosts import PatroniCluster
+from support.recovery.database_outage import (
+    DatabaseOutageSetup, RetryingClients, check_no_filing_lost, check_no_record_lost)
 from support.waiting import until
 
 PROMISED_S = 60
@@ -20,12 +21,14 @@ check = Checks()
 class Campaign:
     def __init__(self, servers, chain):
         self.servers, self.chain = servers, chain
-        self.pushers, self.filers = Callers(chain.push, 16, 0.1), Callers(chain.file, 2, 0.5)
-        self.readers = Callers(lambda _: (200, chain.pages_answer()), 1, 0.2)
+        self.pushers, self.filers = RetryingClients(chain.push_repayment, 16,
+                                                    0.1), RetryingClients(chain.file_suit, 2, 0.5)
+        self.readers = RetryingClients(lambda _: (200, chain.are_staff_sessions_alive()), 1, 0.2)
 
-    def wait_whole(self):
-        roles = self.servers.wait_whole()
-        assert self.pushers.go_on(200) and self.filers.go_on(3)
+    def wait_for_standbys(self):
+        roles = self.servers.wait_for_standbys()
+        assert self.pushers.wait_for_acknowledgements(
+            200) and self.filers.wait_for_acknowledgements(3)
         return roles
 
     def check_back(self, what, since, primary):
@@ -39,38 +42,39 @@ class Campaign:
         address = self.servers.addresses[primary]
         check(f"{what}: status names {address}", until(is_there), self.chain.status())
         doors = {"intake": self.pushers, "filing": self.filers, "pages": self.readers}
-        assert all(callers.go_on(3) for callers in doors.values())
-        gaps = {name: round(callers.longest_gap_s(since), 1) for name, callers in doors.items()}
+        assert all(callers.wait_for_acknowledgements(3) for callers in doors.values())
+        gaps = {name: round(callers.longest_acknowledgement_gap_s(since), 1)
+                for name, callers in doors.items()}
         check(f"{what}: seconds without an answer {gaps}", max(gaps.values()) < PROMISED_S)
         acknowledged = len(self.pushers.acknowledged)
         check(f"{what}: publishing goes on", until(lambda: published() >= acknowledged))
 
     def lose_primary(self, what, lose, bring_back):
-        primary, standby, _ = self.wait_whole()
+        primary, standby, _ = self.wait_for_standbys()
         since = time.monotonic()
         lose(primary)
-        is_told = until(lambda: self.chain.count_alarmed("database_away") == 2)
+        is_told = until(lambda: self.chain.count_services_with_alarm("database_away") == 2)
         check(f"{what}: both have the alarm after {time.monotonic() - since:.1f} s", is_told)
         self.check_back(what, since, standby)
         since = time.monotonic()
         bring_back(primary)
-        roles = self.servers.wait_whole()
+        roles = self.servers.wait_for_standbys()
         check(f"{what}: it follows again after {time.monotonic() - since:.1f} s",
               primary in roles[1:], roles)
 
     def bring_back_stale(self, n):
         """Its Patroni reaches the others, while its own etcd still calls it the leader."""
         self.servers.hosts.part([n], (2380, 2380))
-        self.servers.set_link(n, "up")
+        self.servers.set_network_link(n, "up")
         time.sleep(STALE_S)
         self.servers.hosts.heal()
 
     def lose_standby(self):
-        primary, standby, _ = self.wait_whole()
+        primary, standby, _ = self.wait_for_standbys()
         since = time.monotonic()
-        self.servers.set_link(standby, "down")
+        self.servers.set_network_link(standby, "down")
         self.check_back("standby silent", since, primary)
-        self.servers.set_link(standby, "up")
+        self.servers.set_network_link(standby, "up")
 
     def wait_given_up(self, primary):
         """Until no standby is connected, and Patroni has had some rounds to act on that. It may
@@ -78,15 +82,15 @@ class Campaign:
         connected = "SELECT count(*) FROM pg_stat_replication WHERE application_name ~ '^db'"
         until(lambda: self.servers.sql(primary, connected) == "0")
         now = time.time()
-        until(lambda: self.servers.ask_patroni(primary, "primary"),
+        until(lambda: self.servers.query_patroni(primary, "primary"),
               lambda said: said and said["dcs_last_seen"] > now + 10)
 
     def lose_both_standbys(self):
         """Only replication is cut, so that etcd lets the primary stay what it is."""
-        primary, *standbys = self.wait_whole()
+        primary, *standbys = self.wait_for_standbys()
         self.servers.hosts.part(standbys, (5432, 5432))
         check("without a standby both have the alarm",
-              until(lambda: self.chain.count_alarmed("database_waits") == 2))
+              until(lambda: self.chain.count_services_with_alarm("database_waits") == 2))
         before = len(self.pushers.acknowledged)
         self.wait_given_up(primary)
         check("and nothing is acknowledged, also once Patroni has given them up",
@@ -95,7 +99,7 @@ class Campaign:
         self.servers.hosts.heal()
 
     def switch_over(self):
-        primary, standby, _ = self.wait_whole()
+        primary, standby, _ = self.wait_for_standbys()
         since = time.monotonic()
         self.servers.run(primary, "patronictl", "-c", "/etc/patroni/config.yml", "switchover",
                          "--force", "--candidate", f"db{standby + 1}")
@@ -103,18 +107,19 @@ class Campaign:
 
     def check_end(self):
         chain, servers = self.chain, self.servers
-        self.wait_whole()
+        self.wait_for_standbys()
         self.readers.stop()
-        check_filed(check, chain, self.filers)
-        check_pushed(check, chain, self.pushers)
+        check_no_filing_lost(check, chain, self.filers)
+        check_no_record_lost(check, chain, self.pushers)
         counting = "SELECT count(*) FROM business.record WHERE kind = 'loan.repayment'"
         check("each host has each record once", until(lambda: {
             int(servers.sql(n, counting, "guzheng")) for n in range(3)
         } == {len(self.pushers.acknowledged)}))
         compared = run("reconcile", "--socket", chain.socket)
         check("database, vault, log and courts agree", compared.returncode == 0, compared)
-        check("no alarm is left", until(lambda: not chain.count_alarmed("database_.*")))
-        check("nothing else has complained", not chain.other_complaints(), chain.other_complaints())
+        check("no alarm is left", until(lambda: not chain.count_services_with_alarm("database_.*")))
+        check("nothing else has complained", not chain.non_database_log_errors(),
+              chain.non_database_log_errors())
         check("the processes of the beginning stop when asked", set(chain.stop_all()) == {0})
 
 
@@ -124,18 +129,19 @@ def main():
               "Run `tools/install-deps.sh campaigns` as root, as `make campaigns` does.")
         sys.exit(SKIPPED)
     hosts.enter()
-    with hosts.Hosts() as network, DatabaseHosts(network) as servers, OutageSetup() as chain:
+    with hosts.Hosts() as network, PatroniCluster(
+            network) as servers, DatabaseOutageSetup() as chain:
         making = (servers.made / "database.sql").read_text()
         # A court has hosts of its own. Here it shares the bank's, so that each fault meets both.
-        servers.sql(servers.wait_whole()[0], making + making.replace("guzheng", "court"))
+        servers.sql(servers.wait_for_standbys()[0], making + making.replace("guzheng", "court"))
         chain.configure("bank", servers.settings)
         chain.configure("court", servers.settings.replace("guzheng@", "court@")
                         .replace("/guzheng?", "/court?"))
         chain.start_services()
         campaign = Campaign(servers, chain)
-        campaign.lose_primary("primary killed", servers.kill, servers.boot)
-        for bring_back in (lambda n: servers.set_link(n, "up"), campaign.bring_back_stale):
-            campaign.lose_primary("primary silent", lambda n: servers.set_link(n, "down"),
+        campaign.lose_primary("primary killed", servers.kill, servers.boot_host)
+        for bring_back in (lambda n: servers.set_network_link(n, "up"), campaign.bring_back_stale):
+            campaign.lose_primary("primary silent", lambda n: servers.set_network_link(n, "down"),
                                   bring_back)
         campaign.lose_standby()
         campaign.lose_both_standbys()

@@ -7,12 +7,12 @@ import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from support.bank.audit_log import opened, stored_lines
-from support.bank.case_commands import run_with_input
+from support.bank.audit_log import open_sqlite, read_audit_entries
+from support.bank.case_commands import run_with_stdin
 from support.consortium import Checks, Consortium, free_ports
-from support.named import PASSWORD, Named
+from support.defendant_portal import DefendantPortal
+from support.named_accounts import PASSWORD, NamedAccounts
 from support.page_client import PageClient
-from support.party import PartyPage
 from support.waiting import is_listening, until
 
 CUSTOMER, UNKNOWN = "379999198704120115", "379999199005062723"  # invented
@@ -24,12 +24,12 @@ def post(port, side, address="", path="session", **given):
     client = PageClient(port, side)
     client.headers |= {"X-Forwarded-For": address,
                        "Cookie": f"{side}_session={secrets.token_hex(32)}"}
-    return client.exchange("POST", path, json.dumps(given).encode())
+    return client.send_request("POST", path, json.dumps(given).encode())
 
 
 def sign_in(person, address=""):
     return post(person.port, "bank", address, user=person.name, password=person.password,
-                code=person.code()).status
+                code=person.one_time_code()).status
 
 
 def is_put_off(answer, other_way):
@@ -51,7 +51,7 @@ def check_administrators(house):
 
 
 def check_writer(house):
-    with opened(house.database.path) as writer:
+    with open_sqlite(house.database.path) as writer:
         writer.execute("BEGIN IMMEDIATE")
         statuses = [post(house.port, "bank", user="nobody", password="wrong").status,
                     post(house.port, "bank", user="sec", password="wrong").status,
@@ -99,14 +99,14 @@ def check_party_codes(port):
 
 
 def check_audit_lines(chain, port):
-    begun, before = time.time(), len(stored_lines(chain.databases["court"].path))
+    begun, before = time.time(), len(read_audit_entries(chain.databases["court"].path))
     for n in range(200):
         post(port, "party", f"198.51.100.{n}", user=f"name{n}")
         post(port, "party", f"198.51.100.{n}", "papers")
         post(port, "party", f"198.51.100.{n}", "session/end")
     chain.stop("court")
     hours = int(time.time() // 3600 - begun // 3600) + 1
-    lines = stored_lines(chain.databases["court"].path)
+    lines = read_audit_entries(chain.databases["court"].path)
     check("varying addresses, names and routes add a bounded number of lines",
           len(lines) - before <= hours * 2 * (NETWORKS_WITH_LINES + 1), len(lines) - before)
     counts = [line.get("count", 0) for line in lines if line["door"] == "party"]
@@ -129,16 +129,17 @@ def check_only_tickets(chain, config, port):
 
 def main():
     with Consortium() as chain:
-        config, port, party = chain.chain / "bank/config.yaml", free_ports(1), PartyPage(chain)
+        config, port, party = chain.chain / "bank/config.yaml", free_ports(1), DefendantPortal(
+            chain)
         config.write_text(config.read_text("utf-8") + f"pages_port: {port}\nrecognition: nowhere\n",
                           "utf-8")
-        made = run_with_input(f"{CUSTOMER}\n{PASSWORD}", "account", "add", "--config", config,
+        made = run_with_stdin(f"{CUSTOMER}\n{PASSWORD}", "account", "add", "--config", config,
                               "--role", "borrower", "--by", "test")
         assert made.returncode == 0, made.stderr
-        house = Named(config)
+        house = NamedAccounts(config)
         chain.start_all()
         chain.start_program("court", "court", chain.chain / "court-high/platform.yaml")
-        house.open(port)
+        house.sign_in_administrators(port)
         until(lambda: is_listening(party.port))
         check_party_codes(party.port)
         check_audit_lines(chain, party.port)

@@ -11,7 +11,7 @@ from concurrent.futures import ThreadPoolExecutor
 from datetime import date, timedelta
 from decimal import Decimal
 
-from support.bank.case_commands import Desk
+from support.bank.case_commands import CaseCommands
 from support.consortium import PROGRAM, Checks, Consortium, count, run
 from support.signed_pdf import stream, update
 
@@ -328,7 +328,7 @@ def check_two_at_once(desk, check, life):
 def main():
     check = Checks()
     with Consortium() as chain:
-        desk = Desk(chain)
+        desk = CaseCommands(chain)
         days = overdue.shared_days(date.today())
         loans = make_loans(days)
         add_drawdowns(loans["many"], 40)

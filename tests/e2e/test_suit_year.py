@@ -20,9 +20,9 @@ from datetime import date
 from typing import Any
 
 from support.consortium import Checks, Consortium
-from support.loans.scripted_loan import Staff
+from support.loans.scripted_loan import StaffClient
 from support.year.borrower import days
-from support.year.simulation import SETTLED_S, YEAR, set_clock
+from support.year.simulation import SETTLED_S, YEAR, set_simulated_date
 
 from suit_year_checks import (Phones, compare_money, compare_second_suit, compare_statement,
                               compare_suit)
@@ -50,9 +50,9 @@ class Course:
 class Year:
     def __init__(self, world, loans, hands, check):
         self.world, self.loans, self.check, self.today = world, list(loans), check, None
-        self.officer = Staff(world.port, world.bank, "yu", "officer")
+        self.officer = StaffClient(world.port, world.bank, "yu", "officer")
         self.courts, self.phones = Courts(world, hands), Phones(world)
-        reviewer = Staff(world.port, world.bank, "feng", "reviewer")
+        reviewer = StaffClient(world.port, world.bank, "feng", "reviewer")
         self.office = Office(self.officer, reviewer, hands, self.start_trial)
         self.watch, self.stirred, self.rounds = DaysWatch(self.officer), set(), 0
         self.todos = self.tasks = None  # the page of today, as it was last read
@@ -123,8 +123,8 @@ class Year:
         by_suit = {suit.reference: loan for loan in self.watch.by_handle.values()
                    for suit in loan.suits}
         duties, tasks = defaultdict(list), defaultdict(set)
-        reviews = [duty for duty in self.office.reviewer.todos() if duty["code"] in REVIEWS]
-        for duty in self.officer.todos() + reviews:
+        reviews = [duty for duty in self.office.reviewer.todo_items() if duty["code"] in REVIEWS]
+        for duty in self.officer.todo_items() + reviews:
             if duty["code"] == "sue" and duty["is_waiting"]:
                 for row in self.officer.ask("suits")["loans"]:
                     tasks[self.watch.by_handle[row["id"]]].add("sue")
@@ -205,13 +205,13 @@ class Year:
 
     def begin_day(self, today):
         self.today = self.office.today = today
-        self.world.begin_day(today)
+        self.world.restart_on_day(today)
         self.office.hands.begin_day(today)
         self.courts.begin_day(today, STEP)
         self.phones.signed_in.clear()
         for loan in self.loans:
             came_in = loan.came_in
-            loan.live_until(today)
+            loan.simulate_until(today)
             if loan.debt and loan.came_in != came_in:
                 self.stirred.add(loan)
             if not loan.suits and loan.note.maturity < today:
@@ -219,7 +219,7 @@ class Year:
         self.officer.sign_in()
         self.office.reviewer.sign_in()
         lent = [loan for loan in self.loans if loan.loan.start < today]
-        self.world.load_night(lent, today)
+        self.world.submit_nightly_batch(lent, today)
         self.watch.find_handles([loan for loan in lent if not loan.handle])
 
     def work(self):
@@ -286,11 +286,11 @@ def main():
              for n in range(1, options.suits + 1) if options.loan in (None, n)]
     loans = [loan for loan in loans if not options.only or loan.detours & set(options.only)]
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
-    set_clock(FIRST - days(1))
+    set_simulated_date(FIRST - days(1))
     with Consortium() as chain:
         world = SuitYearSimulation(chain, loans, options.layout or 1 + options.seed % 2)
         with contextlib.closing(ClickHands() if options.clicks else RouteHands()) as hands:
-            world.begin_day(FIRST - days(1))
+            world.restart_on_day(FIRST - days(1))
             year = Year(world, loans, hands, check)
             for n in range(options.spread // STEP + AFTERMATH):
                 if not year.play(FIRST + days(n * STEP)):

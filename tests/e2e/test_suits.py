@@ -8,8 +8,9 @@ import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from support.bank.bank_pages import Pages
-from support.bank.case_commands import PASSWORDS, Desk, check_drafts, run_with_input
+from support.bank.bank_pages import BankPageClient
+from support.bank.case_commands import (
+    PASSWORDS, CaseCommands, draft_and_check_suits, run_with_stdin)
 from support.consortium import (COURTS, Checks, Consortium, free_ports, run)
 from support.waiting import until
 
@@ -23,14 +24,14 @@ def check_files(desk, check, reference):
     names = {p.name for p in folder.iterdir()}
     check("all papers are written", status == 0 and names >= PAPERS, names)
     suit = (folder / "matter.json").read_text(encoding="utf-8")
-    judged = run_with_input(suit, "papers", "check")
+    judged = run_with_stdin(suit, "papers", "check")
     check("guzheng papers finds nothing that stops", judged.returncode == 0, judged.stdout)
     pdf = folder / "again.pdf"
-    made = run_with_input(suit, "papers", "complaint", "--pdf", pdf)
+    made = run_with_stdin(suit, "papers", "complaint", "--pdf", pdf)
     check("guzheng papers draws the same complaint", made.returncode == 0 and pdf.read_bytes()
           == (folder / "complaint.pdf").read_bytes(), made.stderr)
     claim = json.loads((folder / "claim.json").read_text(encoding="utf-8"))
-    again = run_with_input(json.dumps(claim["input"]), "calc", "claim", "--json")
+    again = run_with_stdin(json.dumps(claim["input"]), "calc", "claim", "--json")
     check("the claim comes out again", json.loads(again.stdout) == claim["output"])
     text = subprocess.run(["pdftotext", "-layout", folder / "complaint.pdf", "-"], text=True,
                           capture_output=True, check=True).stdout.replace(" ", "")
@@ -50,11 +51,11 @@ def check_many_files(desk, check, references):
     many, single = desk.chain.folder / "many", desk.chain.folder / "single"
     ask = ["--user", "xue", "--socket", desk.chain.socket, "--json"]
     names = references * 3
-    together = run_with_input(PASSWORDS["xue"], "case", "show", *names, "--into", many, *ask)
+    together = run_with_stdin(PASSWORDS["xue"], "case", "show", *names, "--into", many, *ask)
     until(lambda: {line.get("thing") for line in audit_lines(desk.chain)
                    if line.get("by") == "xue" and line["act"] == "suit.read"},
           lambda read: read == set(references))
-    alone = {r: run_with_input(PASSWORDS["xue"], "case", "show", r, "--files", single / r,
+    alone = {r: run_with_stdin(PASSWORDS["xue"], "case", "show", r, "--files", single / r,
                                *ask).stdout
              for r in references}
     check("many suits are shown as each is alone", together.returncode == 0
@@ -126,17 +127,17 @@ def check_silent_courts(desk, check, port, references):
     """More drafts wait than the bank opens connections to its database at its start. One court
     stays to tell the time."""
     chain, password = desk.chain, PASSWORDS["yu"]
-    run_with_input(password, "account", "add", "--config", desk.config, "--name", "bai",
+    run_with_stdin(password, "account", "add", "--config", desk.config, "--name", "bai",
                    "--person", "bai", "--branch", "云汀分行", "--role", "officer", "--by", "test")
     for court in COURTS[1:]:
         chain.stop(court)
-    officers = {reference: Pages(port, "bai", password) for reference in references}
+    officers = {reference: BankPageClient(port, "bai", password) for reference in references}
     last = ask_database(chain, "SELECT max(id) FROM record")
     with ThreadPoolExecutor(len(officers)) as threads:
         drafts = [threads.submit(officer.ask, "POST", f"suits/{reference}/draft", {"answers": {}})
                   for reference, officer in officers.items()]
         is_published = are_in_log(chain, last, drafts)
-        onlooker = Pages(port, "bai", password)
+        onlooker = BankPageClient(port, "bai", password)
         looks = [onlooker.ask("GET", path)[0] for path in ("today", "suits", "intake/batches")]
         waiting = [not draft.done() for draft in drafts]
         chain.start_all()
@@ -169,11 +170,11 @@ def check_altered_evidence(desk, check, contract):
 def main():
     check = Checks()
     with Consortium() as chain:
-        desk, port = Desk(chain), free_ports(1)
+        desk, port = CaseCommands(chain), free_ports(1)
         with open(desk.config, "a", encoding="utf-8") as config:
             config.write(f"pages_port: {port}\n")
         desk.set_up()
-        references = check_drafts(desk, check)
+        references = draft_and_check_suits(desk, check)
         (first, reference), (second, _) = sorted(references.items())[:2]
         check_files(desk, check, reference)
         check_many_files(desk, check, sorted(references.values()))

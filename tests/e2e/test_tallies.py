@@ -3,8 +3,8 @@
 tests/app/loan/test_loan_tally.c checks the schedule day by day."""
 from datetime import datetime, timedelta
 
-from support.bank.branch import Branch, Suit
 from support.bank.reminding_bank import set_clock
+from support.bank.suit_corrections import BankWithWebUi, DraftedSuit
 from support.consortium import Checks, Consortium, count, run
 from support.court.mock_court import CHINA
 from support.evidence_client import Api
@@ -30,7 +30,7 @@ def go_to(desk, days):
     desk.chain.stop_all()
     set_clock(f"{TODAY + timedelta(days=days)}T09:00")
     desk.chain.start_all()
-    desk.sign_in()
+    desk.sign_in_staff()
 
 
 def tallies(suit):
@@ -77,28 +77,30 @@ def main():
     with Consortium() as chain:
         (chain.chain / "bank/mappings/tally.yaml").write_text(MAPPING, "utf-8")
         set_clock(f"{TODAY}T09:00")
-        desk = Branch(chain)
+        desk = BankWithWebUi(chain)
         drafts = desk.ask("yu", "draft", "--all")[1]["drafts"]
-        drafted, pending, decided = (Suit(desk, d["reference"]) for d in drafts[:3])
+        drafted, pending, decided = (DraftedSuit(desk, d["reference"]) for d in drafts[:3])
         for suit in (pending, decided):
             suit.file()
-            desk.court.move(suit.reference, "accepted", case_number="（2026）鲁9902民初1号")
+            desk.court.set_filing_state(suit.reference, "accepted",
+                                        case_number="（2026）鲁9902民初1号")
         check("loans that arrived today have no tally yet", not tallies(drafted))
-        shown = len(desk.page(f"loans/{drafted.records[0]['matter']}/records")["records"])
+        shown = len(desk.get_page(f"loans/{drafted.records[0]['matter']}/records")["records"])
 
         go_to(desk, 1)
         first = [wait_tallies(suit, 1) for suit in (drafted, pending, decided)]
         check("the next morning gives each loan one", [len(f) for f in first] == [1, 1, 1], first)
-        check("the loan's page lists the same records",
-              len(desk.page(f"loans/{drafted.records[0]['matter']}/records")["records"]) == shown)
+        check("the loan's page lists the same records", len(
+            desk.get_page(f"loans/{drafted.records[0]['matter']}/records")["records"]) == shown)
         approved = drafted.approve()
         check("a tally outdates no draft", approved[0] == 0, approved)
         check_certificate(chain, drafted, first[0][0])
         check_refusals(desk, drafted, first[0][0])
 
-        desk.court.move(decided.reference, "concluded")
+        desk.court.set_filing_state(decided.reference, "concluded")
         go_to(desk, 1)
-        desk.wait(decided.reference, lambda filing: filing["status"]["state"] == "concluded")
+        desk.wait_for_filing(
+            decided.reference, lambda filing: filing["status"]["state"] == "concluded")
         check("a restart repeats none", len(tallies(drafted)) == 1)
 
         go_to(desk, 8)

@@ -13,11 +13,11 @@ from collections import Counter
 
 from support.bank import log_continuation
 from support.bank.bank_copy import BankCopy
-from support.bank.log_continuation import adopt, certificates, new_keys
+from support.bank.log_continuation import adopt_new_log, export_certificates, generate_new_keys
 from support.chain_bank import Bank, carried, is_published
 from support.cluster import Cluster, Sender, post, post_until, stored
 from support.consortium import COURTS, Checks, Consortium, count, free_ports, rows, run, verify
-from support.install.new_consortium import must
+from support.install.new_consortium import must_run_guzheng
 from support.snapshots import ENOUGH, configure, forget_blocks, join_by_snapshot
 from support.vouchers import CORRECTION, table, write
 from support.waiting import until
@@ -55,21 +55,21 @@ class Fork:
         done = run("submit", "--socket", copy.socket, "--json", folder)
         answer = json.JSONDecoder().raw_decode(done.stdout)[0]
         assert count(answer, "accepted") == rows(folder), answer
-        assert copy.until(lambda s: s["records"]["outbox"] == 0)["records"]["outbox"] == 0
+        assert copy.wait_for_status(lambda s: s["records"]["outbox"] == 0)["records"]["outbox"] == 0
 
     def note(self, copy):
-        found = log_continuation.records(copy.socket)
+        found = log_continuation.find_all_records(copy.socket)
         self.events[copy.folder.name] = {event_of(r): r["id"] for r in found}
         folder = self.chain.folder / f"receipts-{copy.folder.name}"
-        self.receipts += [log_continuation.receipt(copy.socket, r, folder) for r in found]
+        self.receipts += [log_continuation.export_receipt(copy.socket, r, folder) for r in found]
 
 
 def write_two_histories(check, chain):
     fork = Fork(chain)
-    log_continuation.separate_genesis(chain)
+    log_continuation.copy_genesis_to_members(chain)
     chain.start_all()
     chain.submit(fork.batches[1])
-    until(lambda: log_continuation.is_settled(chain.status()))
+    until(lambda: log_continuation.is_fully_cosigned(chain.status()))
     chain.stop("bank")
     shutil.copytree(chain.chain / "bank", chain.chain / "twin",
                     ignore=shutil.ignore_patterns("*.sock"))
@@ -78,19 +78,21 @@ def write_two_histories(check, chain):
     for copy in (bank, twin):
         copy.start()
         chain.children[copy.folder.name] = copy.process
-        copy.until(lambda s: s["publishing"] == "running" and s["clock_is_trusted"])
+        copy.wait_for_status(lambda s: s["publishing"] == "running" and s["clock_is_trusted"])
 
     twin.process.send_signal(signal.SIGSTOP)  # so it does not hear of the courts of the other half
     chain.stop("court-basic")
     fork.send(bank, fork.batches[2])
-    fork.size = bank.until(lambda s: s["log"]["published_size"] == s["log"]["size"])["log"]["size"]
+    fork.size = bank.wait_for_status(
+        lambda s: s["log"]["published_size"] == s["log"]["size"])["log"]["size"]
     cosigned_by = int(time.time())
-    certificates(bank.socket, fork.old)
+    export_certificates(bank.socket, fork.old)
     until(lambda: int(time.time()) > cosigned_by)  # A court keeps only each second's last head.
     chain.stop("court-intermediate")
     for n in (3, 4):
         fork.send(bank, fork.batches[n])
-    bank.until(lambda s: any(w["size"] == s["log"]["size"] for w in s["log"]["witnesses"]))
+    bank.wait_for_status(lambda s: any(w["size"] == s["log"]["size"]
+                                       for w in s["log"]["witnesses"]))
     chain.stop("court-high")
     fork.send(bank, correction(chain, fork.batches[4], "X1", "1.11"))
     fork.send(bank, correction(chain, fork.batches[1], "X3", "3.33"))
@@ -103,7 +105,8 @@ def write_two_histories(check, chain):
                    correction(chain, fork.batches[5], "X2", "2.22"),
                    correction(chain, fork.batches[1], "X3", "4.44")):
         fork.send(twin, folder)
-    twin.until(lambda s: any(w["size"] == s["log"]["size"] for w in s["log"]["witnesses"]))
+    twin.wait_for_status(lambda s: any(w["size"] == s["log"]["size"]
+                                       for w in s["log"]["witnesses"]))
 
     chain.start("court-high")
     until(lambda: list(chain.chain.glob("court-high/mirror/*/stopped")))
@@ -111,7 +114,8 @@ def write_two_histories(check, chain):
     chain.start("court-intermediate")
     check("the halves meet, and courts stop cosigning",
           until(lambda: len(list(chain.chain.glob("court-*/mirror/*/stopped"))) >= 2))
-    bank.until(lambda s: any(w["size"] == s["log"]["size"] for w in s["log"]["witnesses"]))
+    bank.wait_for_status(lambda s: any(w["size"] == s["log"]["size"]
+                                       for w in s["log"]["witnesses"]))
     for copy in (bank, twin):
         records = copy.status()["records"]
         check(f"{copy.folder.name} has records without a quorum",
@@ -133,7 +137,7 @@ def logs_of(chain):
 
 def heads_are_shown(check, chain, fork):
     genesis = chain.chain / "bank/genesis.json"
-    found = log_continuation.log_heads(genesis, *logs_of(chain))
+    found = log_continuation.read_log_heads(genesis, *logs_of(chain))
     bank, twin = found["sides"]
     check("the last head of a quorum", found["size"] == fork.size, found)
     check("one copy has it, and more", bank["has_head"] and
@@ -143,10 +147,10 @@ def heads_are_shown(check, chain, fork):
           twin["beyond"] == {"ccb.sd": len(fork.events["twin"]) - twin["common"]}, twin)
     check("each court is on a side", [c["folder"] for c in found["courts"]] ==
           [bank["folder"], bank["folder"], twin["folder"]], found["courts"])
-    alone = log_continuation.log_heads(genesis, logs_of(chain)[1])
+    alone = log_continuation.read_log_heads(genesis, logs_of(chain)[1])
     check("the courts tell the head to who has the other copy alone",
           alone["size"] == fork.size, alone)
-    print(must("ledger", "heads", "--genesis", genesis, *logs_of(chain)))
+    print(must_run_guzheng("ledger", "heads", "--genesis", genesis, *logs_of(chain)))
 
 
 def merge(check, config, other, fork, ours):
@@ -173,26 +177,27 @@ def all_is_there(check, fork, socket, shared, url, ours):
     check("all is published", until(lambda: (s := status()) and s["publishing"] == "running" and
                                     s["records"]["published"] == len(every) and
                                     s["log"]["published_size"] == s["log"]["size"]), status())
-    found = log_continuation.records(socket)
+    found = log_continuation.find_all_records(socket)
     check("every event of both copies stands once", Counter(map(event_of, found)) == Counter(every))
     theirs = fork.events[next(name for name in COPIES if name != ours)]
     check("under the evidence number that was told",
           {event_of(r): r["id"] for r in found} == {**theirs, **fork.events[ours]})
     promised = {path.read_text().splitlines()[3]: path for path in fork.receipts}
-    verdicts = Counter(log_continuation.verdict(shared, url, path) for path in promised.values())
+    verdicts = Counter(log_continuation.verify_against_log(shared, url, path)
+                       for path in promised.values())
     check(f"all {len(promised)} receipts of both are kept", set(verdicts) == {"kept"}, verdicts)
     check("no fingerprint stands twice in the log", status()["log"]["size"] ==
           len(promised.keys() | {r["fingerprint"] for r in found}), status()["log"])
 
     policy = shared / "policy-history.json"
-    made = certificates(socket, shared.parent / f"certificates-{shared.name}")
+    made = export_certificates(socket, shared.parent / f"certificates-{shared.name}")
     times = {r["entry"]["id"]: (r["result"], r["times"]["quorum_time"])
-             for r in log_continuation.reports(policy, made)}
+             for r in log_continuation.verify_certificates(policy, made)}
     check("all certificates are valid, with their originals", verify(policy, made)[0] == 0 and
           len(times) == len(every), times)
     check("those of before are not refused", verify(policy, fork.old)[0] in (0, 3))
     before = {r["entry"]["id"]: (r["result"], r["times"]["quorum_time"])
-              for r in log_continuation.reports(fork.chain.policy, fork.old)}
+              for r in log_continuation.verify_certificates(fork.chain.policy, fork.old)}
     shared_ids = set(fork.events[ours].values())
     check("and keep their times", all(times[i] == t for i, t in before.items() if i in shared_ids))
 
@@ -216,27 +221,27 @@ def go_on_witnessed(check, chain, fork, ours):
     for name in COURTS:
         chain.start(name)
     until(lambda: all(c["size"]
-                      for c in log_continuation.log_heads(config.with_name("genesis.json"),
-                                                          *logs_of(chain))["courts"]))
+                      for c in log_continuation.read_log_heads(config.with_name("genesis.json"),
+                                                               *logs_of(chain))["courts"]))
     if ours == "bank":
         heads_are_shown(check, chain, fork)
     sides = [word for log in logs_of(chain) for word in ("--continues", log)]
-    print(must("init-chain", *sides, "--genesis", config.with_name("genesis.json"), "--at",
-               fork.size, *new_keys(config), "--folder", shared))
+    print(must_run_guzheng("init-chain", *sides, "--genesis", config.with_name("genesis.json"),
+                           "--at", fork.size, *generate_new_keys(config), "--folder", shared))
     early = run("ledger", "merge", "--config", config, "--other",
                 chain.chain / other / "config.yaml", *log_continuation.BY)
     check("nothing is merged before", early.returncode == 1 and "adopt" in early.stderr, early)
-    done = adopt(shared, config)
+    done = adopt_new_log(shared, config)
     if ours == "twin":
         check("the copy without the head is told so", done.returncode == 1 and
               f"有 {rows(fork.batches[2])} 条" in done.stderr, done)
-        done = adopt(shared, config, "--take-over")
+        done = adopt_new_log(shared, config, "--take-over")
     check("the bank adopts it", done.returncode == 0, done)
     print(done.stdout)
-    done = adopt(shared, chain.chain / other / "config.yaml", "--take-over")
+    done = adopt_new_log(shared, chain.chain / other / "config.yaml", "--take-over")
     check("the other copy cannot", done.returncode == 1 and "密钥" in done.stderr, done)
     merge(check, config, chain.chain / other / "config.yaml", fork, ours)
-    log_continuation.courts_adopt(chain, shared)
+    log_continuation.switch_courts_to_new_log(chain, shared)
     chain.start_program(ours, "bank", config)
     all_is_there(check, fork, config.with_name("bank.sock"), shared,
                  f"http://127.0.0.1:{chain.base_port}", ours)
@@ -286,8 +291,8 @@ def key_is_stolen(check, cluster, bank):
     post_until(lambda: cluster.all[1].member, thief.submission(number, is_noted=False))
     check("the bank's node finds an entry that was not sent", until(stopped.exists))
     bank.stop()
-    vkey = must("keygen", "--suite", "gm", "--purpose", "submission", "--name", "ccb.sd", "--out",
-                bank.folder / "submission.pem.next").strip()
+    vkey = must_run_guzheng("keygen", "--suite", "gm", "--purpose", "submission", "--name",
+                            "ccb.sd", "--out", bank.folder / "submission.pem.next").strip()
     carried(check, cluster, "rotate-key", "ccb.sd", "--new", vkey)
     (bank.folder / "submission.pem.next").replace(bank.folder / "submission.pem")
     check("the stolen key signs nothing more",
@@ -295,8 +300,8 @@ def key_is_stolen(check, cluster, bank):
     stopped.unlink()  # until then the node has no newer checkpoint for the bank's mirror
     bank.start()
     bank.until(lambda s: s["wants_import"])
-    must("import", "--socket", bank.socket, *log_continuation.BY, "--unnoted")
-    must("restore", "--old-is-off", bank.folder, *log_continuation.BY)
+    must_run_guzheng("import", "--socket", bank.socket, *log_continuation.BY, "--unnoted")
+    must_run_guzheng("restore", "--old-is-off", bank.folder, *log_continuation.BY)
     check("the bank goes on", count(bank.submit(bank.batch(7)), "accepted") > 0 and
           is_published(bank.until(is_published)))
 
@@ -304,10 +309,10 @@ def key_is_stolen(check, cluster, bank):
 def cosigning_key_is_replaced(check, cluster, bank):
     court, policy = cluster.all[2], cluster.folder / "next-policy"
     folder = court.member.folder
-    (cluster.folder / "court.json").write_text(must("ledger", "new-keys", "--config",
-                                                    folder / "node.yaml"))
-    policy.write_text(must("init-chain", "--policy", cluster.folder / "court.json",
-                           *(r.member.folder / "member.json" for r in cluster.all if r != court)))
+    (cluster.folder / "court.json").write_text(must_run_guzheng("ledger", "new-keys", "--config",
+                                                                folder / "node.yaml"))
+    policy.write_text(must_run_guzheng("init-chain", "--policy", cluster.folder / "court.json", *(
+        r.member.folder / "member.json" for r in cluster.all if r != court)))
     carried(check, cluster, "close-policy", "rotated", "--new", policy)
     until(lambda: run("gov", "policy", "--url", court.member.url).returncode == 0)
     court.stop()
@@ -327,13 +332,13 @@ def chain_goes_on(check, cluster, bank):
         running.stop()
     data, genesis = cluster.all[0].member.folder / "data", cluster.chain / "genesis.json"
     with Cluster("gm", origin=cluster.origin, log=data, log_genesis=genesis,
-                 log_size=log_continuation.log_heads(genesis, data)["size"]) as second:
+                 log_size=log_continuation.read_log_heads(genesis, data)["size"]) as second:
         bank = move_bank(second, bank.folder)
         bank.start()
         try:
             folder = bank.batch(8)
             bank.submit(folder)
-            made = certificates(bank.socket, second.folder / "certificates")
+            made = export_certificates(bank.socket, second.folder / "certificates")
             status, report = verify(second.chain / "policy-history.json", made)
             check("a chain goes on from a chain", status == 0 and
                   len(list(made.glob("*.gzcert"))) == total + rows(folder), report)
@@ -346,8 +351,8 @@ def move_bank(cluster, source):
     shutil.copytree(source / "log", bank.folder / "log")
     config = bank.folder / "config.yaml"
     config.write_text(re.sub(r"genesis: \S+", "genesis: ../genesis.json", config.read_text()))
-    print(must("ledger", "adopt", cluster.chain / "shared", "--config", config,
-               *log_continuation.BY))
+    print(must_run_guzheng("ledger", "adopt", cluster.chain / "shared", "--config", config,
+                           *log_continuation.BY))
     return bank
 
 

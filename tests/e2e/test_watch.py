@@ -6,11 +6,11 @@ import json
 import time
 from datetime import datetime
 
-from support.bank.reminding_bank import Bank, set_clock
+from support.bank.reminding_bank import RemindingBank, set_clock
 from support.consortium import Checks, Consortium, count, run
-from support.loans.scripted_loan import Staff
-from support.recovery.backups import answer_of, make_key
-from support.suits.defendant_phones import Pages
+from support.loans.scripted_loan import StaffClient
+from support.recovery.backups import make_backup_key, run_for_json
+from support.suits.defendant_phone_checks import BankJsonClient
 from support.waiting import until
 
 STAFF = [("yu", "officer"), ("ren", "operator"), ("lu", "chief")]
@@ -37,7 +37,7 @@ def restart(bank, when):
     bank.chain.stop_all()
     bank.mail.mails.clear()
     bank.chat.texts.clear()
-    bank.restart(when)
+    bank.restart_at(when)
 
 
 def check_indicators(bank, ren, check):
@@ -47,7 +47,7 @@ def check_indicators(bank, ren, check):
     batch, _ = bank.chain.batch(loans=1, now=FIRST_START_S)
     assert count(bank.chain.submit(batch), "accepted") > 0
     for _ in range(20):
-        Pages(bank.port).ask("session", {"user": "yu", "password": "not the password"})
+        BankJsonClient(bank.port).ask("session", {"user": "yu", "password": "not the password"})
     until(lambda: "publish_seconds" in shown())
     rows = shown()
     check("the page has the indicators of the bank's work", set(rows) >= {
@@ -141,20 +141,20 @@ def main():
     check = Checks()
     set_clock("2026-09-15T10:00")
     with Consortium() as chain:
-        bank = Bank(chain)
+        bank = RemindingBank(chain)
         bank.configure(expires="[{what: 保险, until: 2026-02-30}, {what: 保险}]")
         refused = run("bank", "--config", bank.config)
         check("wrong ends are refused, all at once", refused.returncode != 0 and all(
             words in refused.stderr for words in ("第 1 项", "第 2 项", "重复")), refused.stderr)
         boxes = ", ".join(f"{{account: {name}, address: {name}@bank.example}}" for name, _ in STAFF)
         bank.configure(mail_to=f"[{boxes}]", expires=EXPIRES, daily_report="true",
-                       backup_keys=json.dumps([make_key(chain, "safe")]))
-        _, ren, _ = (Staff(bank.port, bank.config, *row) for row in STAFF)
-        bank.restart("2026-09-15T10:00")
+                       backup_keys=json.dumps([make_backup_key(chain, "safe")]))
+        _, ren, _ = (StaffClient(bank.port, bank.config, *row) for row in STAFF)
+        bank.restart_at("2026-09-15T10:00")
         ren.sign_in()
         check_indicators(bank, ren, check)
         check_first_messages(bank, check)
-        backup = answer_of("backup", "--socket", chain.socket, "--to", chain.folder / "carried")
+        backup = run_for_json("backup", "--socket", chain.socket, "--to", chain.folder / "carried")
         check_damage(bank, check)
         check_reports(chain, backup, check)
         run("reconcile", "--socket", chain.socket)

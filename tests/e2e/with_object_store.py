@@ -6,12 +6,12 @@ import sys
 from pathlib import Path
 
 from support.consortium import Consortium
-from support.object_stores import Moto, set_rows
+from support.object_stores import MotoStore, set_rows
 
 
 def main():
     start_program = Consortium.start_program
-    with Moto() as store:
+    with MotoStore() as store:
         def start_with_store(chain, name, role, config, *more, **named):
             if role in ("bank", "court"):
                 set_rows(Path(config), **store.rows)

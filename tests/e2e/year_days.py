@@ -3,7 +3,7 @@
 import json
 from collections import Counter
 
-from support.bank.case_commands import run_with_input
+from support.bank.case_commands import run_with_stdin
 from support.waiting import until
 
 
@@ -14,7 +14,7 @@ def is_for_today(row):
 def count_rows(borrowers, today):
     """{borrower: his rows}, of the script's own account."""
     lines = (json.dumps({"day": today, "events": b.events(today)}, default=str) for b in borrowers)
-    answers = run_with_input("\n".join(lines), "calc", "deadlines", "--json").stdout.splitlines()
+    answers = run_with_stdin("\n".join(lines), "calc", "deadlines", "--json").stdout.splitlines()
     refused = [answer for answer in answers if '"rows"' not in answer]
     assert len(answers) == len(borrowers) and not refused, refused
     return {b: json.loads(answer)["rows"] for b, answer in zip(borrowers, answers, strict=True)}

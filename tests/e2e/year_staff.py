@@ -3,7 +3,7 @@ pages' routes, each loan by its clerk's habit, and note in the script's account 
 from collections import Counter
 
 from support.year.borrower import BANK, BORROWER, GUARANTOR, POST_DAYS, days
-from support.year.court_case import Case
+from support.year.court_case import SimulatedCase
 
 LETTERS = {"call": "call", "limitation": "demand", "guarantee": "guarantor",
            "guarantor_limitation": "guarantor"}
@@ -27,7 +27,7 @@ class Office:
         written = self.officer.ask("notices/write", {"loans": [borrower.handle], "kind": kind})
         self.done["no letter written"] += not written["letters"]
         for letter in written["letters"]:
-            party = BORROWER if letter["to"] == borrower.parties[BORROWER] else GUARANTOR
+            party = BORROWER if letter["to"] == borrower.party_names[BORROWER] else GUARANTOR
             if letter["is_new"]:
                 self.post(borrower, letter["number"], party, kind == "call" and party == BORROWER)
 
@@ -44,7 +44,7 @@ class Office:
         if is_signed and letter["calls"]:
             borrower.record_event("called", on)
         if borrower.answering[party] == "promises":
-            self.enter(borrower, "promised", on, party=borrower.parties[party])
+            self.enter(borrower, "promised", on, party=borrower.party_names[party])
             borrower.record_event("promised", on, party=party)
         if letter["result"] == "未送达" and borrower.note.overdue_since:
             status, again = self.officer.send(path, {"act": "again", "address": "云汀市新居路1号"})
@@ -59,7 +59,7 @@ class Office:
 
     def go_to_counter(self, borrower, on):
         entered = self.enter(borrower, "filed", on, court="白鹭县人民法院")
-        borrower.case = Case(borrower, entered["suit"], on)
+        borrower.case = SimulatedCase(borrower, entered["suit"], on)
 
     def draft(self, borrower):
         """Its reference; None: something stops it that no reason overrides."""
@@ -124,8 +124,8 @@ class Office:
         if code in LETTERS:
             self.save_right(borrower, duty)
         elif code == "fee" and case.fate != "fee forgotten":
-            case.pay_fee(self.today)
+            case.pay_fee_and_schedule_steps(self.today)
         elif code == "appeal":
             self.waive(borrower, duty)
         elif code == "enforce":
-            case.plan("enforcement", self.today)
+            case.schedule_event("enforcement", self.today)

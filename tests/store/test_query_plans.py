@@ -7,7 +7,7 @@ import sqlite3
 from pathlib import Path
 
 from support.consortium import PROGRAM, Checks
-from support.court.court_client import Platform
+from support.court.court_client import CourtPlatform
 
 STATEMENT = re.compile(rb"(?<=\0)(?:SELECT|UPDATE|DELETE|INSERT|WITH) [ -~]+(?=\0)")
 # The newest few in the order of an index; and the number of all, which `guzheng status` tells.
@@ -51,9 +51,9 @@ def reads_all_filings(sql, steps):
 
 def main():
     check = Checks()
-    with Platform() as chain:
+    with CourtPlatform() as chain:
         chain.start_all()
-        chain.open_court()
+        chain.start_platform()
         chain.stop_all()
         databases = [sqlite3.connect(path) for path in chain.folder.rglob("*.sqlite")]
         statements = {s.decode() for s in STATEMENT.findall(Path(PROGRAM).read_bytes())}

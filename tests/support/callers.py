@@ -12,9 +12,9 @@ from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
-from support.bank.case_commands import run_with_input
+from support.bank.case_commands import run_with_stdin
 from support.consortium import ROOT, free_ports, run
-from support.court.court_client import Key, signed
+from support.court.court_client import SigningKey, signed_headers
 from support.evidence_client import Api
 from support.page_client import PageClient
 from support.waiting import is_listening, until
@@ -23,7 +23,7 @@ PASSWORD = "a long password of staff"
 TEMPLATES = ROOT / "data/operation/templates"
 
 
-def day(from_today: int) -> str:
+def date_in_days(from_today: int) -> str:
     return str(beijing_today() + timedelta(days=from_today))
 
 
@@ -31,9 +31,10 @@ def beijing_today() -> date:
     return (datetime.now(UTC) + timedelta(hours=8)).date()
 
 
-class Caller(Api):
-    """A registered API caller with one key, which is generated unless its file exists. With an
-    Ed25519 key it can call the port directly, and then sets the gateway's header itself."""
+class ApiCaller(Api):
+    """A system that is registered to call the bank's signed API. Its key is generated unless the
+    key file exists. With an Ed25519 key it can call the bank without the nginx gateway, and then
+    sets the gateway's header X-Guzheng-Caller itself."""
 
     def __init__(self, calls: "SignedPort", name: str, key_file: Path, suite: str = "intl") -> None:
         super().__init__(SimpleNamespace(api_port=calls.port))
@@ -43,12 +44,12 @@ class Caller(Api):
             shown.write_text(run("keygen", "--suite", suite, "--purpose", "http", "--name", name,
                                  "--out", key_file).stdout, "utf-8")
         self.vkey = shown.read_text("utf-8").strip()
-        self.key = Key(key_file, name)
+        self.key = SigningKey(key_file, name)
         self.keyid = self.key.keyid
 
     def sign(self, method: str, path: str, body: bytes = b"", kind: str = "application/json",
              **changes: Any) -> dict[str, str]:
-        return {**signed(self.key, method, path, body, kind, base=self.url, **changes),
+        return {**signed_headers(self.key, method, path, body, kind, base=self.url, **changes),
                 "X-Guzheng-Caller": self.name}
 
     def send(self, method: str, path: str, body: Any, headers: dict[str, str]) -> Any:
@@ -58,18 +59,18 @@ class Caller(Api):
         kind = headers.pop("Content_Type", "")
         return self.send(method, path, body, self.sign(method, path, body or b"", kind) | headers)
 
-    def ticket(self, number: str, *firms: str) -> str:
-        status, _, answer = self.post(ticket_request(number, firms=firms), "/v1/tickets")
+    def get_sign_in_ticket(self, id_number: str, *firms: str) -> str:
+        status, _, answer = self.post(ticket_request_body(id_number, firms=firms), "/v1/tickets")
         assert status == 200, answer
         return str(answer["ticket"])
 
 
-def ticket_request(number: str, age_s: int = 1, firms: tuple[str, ...] = ()) -> str:
+def ticket_request_body(id_number: str, age_s: int = 1, firms: tuple[str, ...] = ()) -> str:
     checked = datetime.now(UTC) - timedelta(seconds=age_s)
-    return json.dumps({"number": number, "firms": firms, "checked_at": checked.isoformat()})
+    return json.dumps({"number": id_number, "firms": firms, "checked_at": checked.isoformat()})
 
 
-class Gateway:
+class NginxGateway:
     """The files of the nginx gateway. One test CA certifies the server and the callers."""
 
     def __init__(self, folder: Path) -> None:
@@ -84,18 +85,18 @@ class Gateway:
                         "-keyout", key, *options], check=True, capture_output=True)
         return crt, key
 
-    def certificate(self, name: str) -> tuple[Path, Path]:
+    def issue_certificate(self, name: str) -> tuple[Path, Path]:
         return self.make_certificate(name, "-CA", self.ca, "-CAkey", self.ca_key, "-addext",
                                      f"subjectAltName=DNS:{name}", "-addext",
                                      "basicConstraints=CA:FALSE")
 
-    def write_config(self, port: int, behind: int) -> Path:
+    def write_config(self, port: int, upstream_port: int) -> Path:
         """Writes nginx.conf from the product's template, with local paths and on loopback only."""
         template = (TEMPLATES / "bank-nginx.conf").read_text("utf-8")
         text = template.split("@if")[0] + template.split("@if calls_tls")[1].split("@end")[0]
         text = re.sub(r"@use (\S+)", lambda m: (TEMPLATES / m[1]).read_text("utf-8"), text)
         for old, new in {"@calls_port@": f"127.0.0.1:{port}", "@calls_host@": "localhost",
-                         "@calls_local@": behind, "/etc/guzheng/tls": self.folder,
+                         "@calls_local@": upstream_port, "/etc/guzheng/tls": self.folder,
                          "/var/log/nginx": self.folder}.items():
             text = text.replace(old, str(new))
         for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"):
@@ -125,7 +126,7 @@ class SignedPort:
             config.writelines(f"{line}\n" for line in lines)
 
     def add_staff(self, role: str) -> PageClient:
-        made = run_with_input(PASSWORD, "account", "add", "--config", self.config,
+        made = run_with_stdin(PASSWORD, "account", "add", "--config", self.config,
                               "--name", f"calls-{role}", "--person", role, "--branch", "云汀分行",
                               "--role", role, "--by", "test")
         assert made.returncode == 0, made.stderr
@@ -134,7 +135,7 @@ class SignedPort:
         return client
 
     @cached_property
-    def security(self) -> PageClient:
+    def security_officer(self) -> PageClient:
         return self.add_staff("security")
 
     @cached_property
@@ -143,13 +144,13 @@ class SignedPort:
 
     def item(self, name: str) -> Any:
         """Returns the named caller's item in the bank's list of registered API callers."""
-        groups = self.security.call("GET", "callers")[1]["groups"]
+        groups = self.security_officer.call("GET", "callers")[1]["groups"]
         return next(item for group in groups for item in group["items"] if item["key"] == name)
 
-    def try_act(self, name: str, act: str, **values: Any) -> tuple[int, Any]:
-        """Performs an action on a registered API caller, as the security officer or the operator,
-        whichever is offered it. The form's defaults are kept."""
-        for person in (self.security, self.operator):
+    def try_caller_action(self, name: str, act: str, **values: Any) -> tuple[int, Any]:
+        """Performs an action on a registered API caller, as whichever of the security officer and
+        the operator may do so. Form fields that are not in `values` keep their defaults."""
+        for person in (self.security_officer, self.operator):
             page = person.call("GET", "callers")[1]
             acts = {item["key"]: item["acts"] for g in page["groups"] for item in g["items"]}
             for offered in acts[name] if name else page["begin"]:
@@ -160,35 +161,35 @@ class SignedPort:
                                        f"callers/{name}/events" if name else "callers", body)
         raise AssertionError(f"nobody is offered {act} for {name}")
 
-    def act(self, name: str, act: str, **values: Any) -> None:
-        status, answer = self.try_act(name, act, **values)
+    def do_caller_action(self, name: str, act: str, **values: Any) -> None:
+        status, answer = self.try_caller_action(name, act, **values)
         assert status == 200, answer
 
-    def caller(self, name: str, suite: str = "intl", key_number: int = 1) -> Caller:
-        return Caller(self, name, self.chain.folder / f"{name}-{key_number}.pem", suite)
+    def make_caller(self, name: str, suite: str = "intl", key_number: int = 1) -> ApiCaller:
+        return ApiCaller(self, name, self.chain.folder / f"{name}-{key_number}.pem", suite)
 
-    def register(self, vkey: str, **terms: Any) -> tuple[int, Any]:
-        return self.try_act("", "register", **{
+    def register_caller(self, vkey: str, **terms: Any) -> tuple[int, Any]:
+        return self.try_caller_action("", "register", **{
             "key": vkey, "purpose": "核心系统（虚构）", "agreement": "XY-1", "sources": "core",
             "events": "yes", "read": "yes", "tickets": "yes", **terms})
 
-    def approve(self, name: str) -> None:
-        self.act(name, "allow")
-        self.act(name, "go_live", assessed_on=day(-1))
+    def approve_caller(self, name: str) -> None:
+        self.do_caller_action(name, "allow")
+        self.do_caller_action(name, "go_live", assessed_on=date_in_days(-1))
 
-    def admit(self, name: str, suite: str = "intl", **terms: Any) -> Caller:
+    def admit(self, name: str, suite: str = "intl", **terms: Any) -> ApiCaller:
         """Registers and approves a caller. By default it has all rights and the source "core"."""
-        caller = self.caller(name, suite)
-        status, answer = self.register(caller.vkey, **terms)
+        caller = self.make_caller(name, suite)
+        status, answer = self.register_caller(caller.vkey, **terms)
         assert status == 200, answer
-        self.approve(name)
+        self.approve_caller(name)
         until(lambda: self.chain.status()["clock_is_trusted"])
         return caller
 
     @contextmanager
-    def gateway(self) -> Iterator[Gateway]:
-        gateway = Gateway(self.chain.folder / "gateway")
-        gateway.certificate("localhost")
+    def run_gateway(self) -> Iterator[NginxGateway]:
+        gateway = NginxGateway(self.chain.folder / "gateway")
+        gateway.issue_certificate("localhost")
         with subprocess.Popen([shutil.which("nginx") or "/usr/sbin/nginx", "-e", "stderr", "-c",
                                gateway.write_config(self.port + 1, self.port)]) as nginx:
             try:

@@ -7,10 +7,10 @@ NUMBER, PURPOSE = "379999198001015550", "购买金丝雀饲料七百袋"
 AMOUNT, IN_ORIGINAL, PASSWORD = "7654321.89", "CANARY-IN-THE-ORIGINAL-0bd1", "Kanarienvogel-4711"
 
 
-def with_check_digit(number):
+def with_check_digit(id_number):
     weights = [7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2]
-    total = sum(int(c) * w for c, w in zip(number[:17], weights, strict=True))
-    return number[:17] + "10X98765432"[total % 11]
+    total = sum(int(c) * w for c, w in zip(id_number[:17], weights, strict=True))
+    return id_number[:17] + "10X98765432"[total % 11]
 
 
 CANARIES = {"name": NAME, "phone": PHONE, "account": ACCOUNT, "purpose": PURPOSE,

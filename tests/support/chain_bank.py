@@ -72,9 +72,9 @@ class Bank:
             return {"files": [], "error": answer.stderr}
         return json.JSONDecoder().raw_decode(answer.stdout)[0]
 
-    def until(self, is_so):
-        """Waits until the bank's status satisfies `is_so`, and returns that status."""
-        return until(self.status, lambda status: status and is_so(status))
+    def until(self, condition):
+        """Waits until the bank's status satisfies `condition`, and returns that status."""
+        return until(self.status, lambda status: status and condition(status))
 
 
 def is_published(status):
@@ -94,12 +94,12 @@ def carried(check, cluster, *words):
         check("and voted for", done.returncode == 0, done.stdout + done.stderr)
 
 
-def log_version(check, bank, version, reason, text):
+def record_policy_version(check, bank, version, reason, policy_file):
     """Records a new trust policy as evidence, which must happen before it takes effect."""
     folder = bank.cluster.folder / f"batch-policy-{version}"
     folder.mkdir()
     now = time.gmtime(time.time() + CHINA_S - 60)
-    digest = hashlib.new("sm3", text.read_bytes()).hexdigest()
+    digest = hashlib.new("sm3", policy_file.read_bytes()).hexdigest()
     size = bank.cluster.all[0].status()["size"]
     day, at = time.strftime("%Y%m%d", now), time.strftime("%Y-%m-%d %H:%M:%S", now)
     (folder / f"policy_{day}_{version}.txt").write_text(
@@ -118,5 +118,6 @@ def close_policy(check, bank, version, *without, reason="rotated"):
     check("a policy of the members", made.returncode == 0 and "quorum members" in made.stdout,
           made.stdout + made.stderr)
     text.write_text(made.stdout)
-    log_version(check, bank, version, {"rotated": "更换", "compromised": "泄露"}[reason], text)
+    record_policy_version(check, bank, version, {"rotated": "更换", "compromised": "泄露"}[reason],
+                          text)
     carried(check, cluster, "close-policy", reason, "--new", text)

@@ -14,7 +14,7 @@ if ENGINE not in ("sqlite", "postgres"):
     sys.exit("GUZHENG_TEST_DATABASE is sqlite or postgres")
 
 
-class FileDatabase:
+class SqliteDatabase:
     def __init__(self, path):
         self.path, self.saved = path, {}
 
@@ -40,7 +40,7 @@ class FileDatabase:
             path.write_bytes(content)
 
 
-class ServerDatabase:
+class PostgresDatabase:
     def __init__(self, server, name, config):
         """Creates an empty database. Its URL goes at the top of the configuration, because tests
         append to the list at the end of that file."""
@@ -76,12 +76,13 @@ class ServerDatabase:
 def open_databases(chain):
     """Returns (server or None, {"bank": …, "court": …}) for a folder that init-demo has made."""
     if ENGINE == "sqlite":
-        return None, {"bank": FileDatabase(chain / "bank/bank.sqlite"),
-                      "court": FileDatabase(chain / "court-high/platform/court.sqlite")}
-    server = Postgres(chain.with_name("postgres"), {"fsync": "off"})  # kill -9 loses no write.
+        return None, {"bank": SqliteDatabase(chain / "bank/bank.sqlite"),
+                      "court": SqliteDatabase(chain / "court-high/platform/court.sqlite")}
+    # Tests only kill processes, which loses no write even without fsync.
+    server = Postgres(chain.with_name("postgres"), {"fsync": "off"})
     server.start()
-    return server, {"bank": ServerDatabase(server, "bank", chain / "bank/config.yaml"),
-                    "court": ServerDatabase(server, "court", chain / "court-high/platform.yaml")}
+    return server, {"bank": PostgresDatabase(server, "bank", chain / "bank/config.yaml"),
+                    "court": PostgresDatabase(server, "court", chain / "court-high/platform.yaml")}
 
 
 def check_engine(consortium):

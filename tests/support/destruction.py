@@ -12,7 +12,7 @@ LATER_S = 30 * 366 * 24 * 3600
 LATER = {"GUZHENG_TEST_CLOCK_OFFSET_S": str(LATER_S)}
 
 
-def run_later(*arguments):
+def run_after_retention(*arguments):
     """Runs the program with its clock set past the records' retention period."""
     return subprocess.run([PROGRAM, *map(str, arguments)], capture_output=True, text=True,
                           timeout=60, stdin=subprocess.DEVNULL, check=False,
@@ -55,7 +55,7 @@ class Office:
                    self.chain.folder / f"{name}.pem", "--socket", self.chain.socket, self.order)
 
     def destroy(self, later=True):
-        call = run_later if later else run
+        call = run_after_retention if later else run
         return call("destroy-matter", "--config", self.config, "--order", self.order)
 
     def hold(self, verb, *arguments):
@@ -79,7 +79,7 @@ def start_later(chain):
 
 
 def records_by_matter(chain):
-    """Returns {matter: the ID of its first record}."""
+    """Returns {matter (a loan): the ID of its first record}."""
     found = run("find", "--socket", chain.socket, "--json", "--from", "2020-01-01",
                 "--to", "2099-01-01").stdout
     records = [json.loads(line) for line in found.splitlines()]
@@ -106,10 +106,10 @@ class Caller(threading.Thread):
     def run(self):
         while not self.is_over:
             number = f"{self.name_of}-{self.taken}"
-            status, _, said_of = self.api.post(repayment(number, matter=number))
-            if status == 503 and said_of["code"] == "clock":
+            status, _, body = self.api.post(repayment(number, matter=number))
+            if status == 503 and body["code"] == "clock":
                 time.sleep(0.05)  # a new bank has not yet checked its clock with the courts
                 continue
             if status != 201:
-                self.wrong.append((status, said_of))
+                self.wrong.append((status, body))
             self.taken += 1

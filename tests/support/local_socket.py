@@ -7,7 +7,7 @@ import socket
 ANSWER_S = 240
 
 
-class LocalConnection(http.client.HTTPConnection):
+class UnixHttpConnection(http.client.HTTPConnection):
     def __init__(self, path):
         super().__init__("localhost", timeout=ANSWER_S)
         self.path = str(path)
@@ -22,7 +22,7 @@ def read_status(path):
     """Returns the output of `guzheng status --json`, or None if the bank does not answer. It uses
     the socket, because starting the program for each poll would take most of a test's processor
     time."""
-    with contextlib.closing(LocalConnection(path)) as connection:
+    with contextlib.closing(UnixHttpConnection(path)) as connection:
         try:
             connection.request("GET", "/control/status")
             answer = connection.getresponse()

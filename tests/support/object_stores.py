@@ -27,7 +27,7 @@ BUCKET, KEY_ID, SECRET = "originals", "TESTKEY", "only/for+tests:0123456789"
 START_S, INSTALL_S = 120, 600
 
 
-def install(name, *commands):
+def install_once(name, *commands):
     INSTALLED.mkdir(parents=True, exist_ok=True)
     with open(INSTALLED / f"{name}.installed", "a+") as mark:
         fcntl.flock(mark, fcntl.LOCK_EX)
@@ -43,7 +43,7 @@ def install(name, *commands):
         mark.write(str(commands))
 
 
-def signed(method, host, path, query, body):
+def s3_signed_headers(method, host, path, query, body):
     """Returns the headers that sign an S3 request with AWS Signature Version 4."""
     now, digest = time.strftime("%Y%m%dT%H%M%SZ", time.gmtime()), hashlib.sha256(body).hexdigest()
     headers = {"host": host, "x-amz-content-sha256": digest, "x-amz-date": now}
@@ -63,7 +63,7 @@ def set_rows(config, **rows):
     config.write_text("".join([f"{k}: {v}\n" for k, v in rows.items() if v is not None] + kept))
 
 
-class Store:
+class S3Store:
     def __enter__(self):
         self.port = free_ports(8)
         self.folder = Path(tempfile.mkdtemp(prefix="guzheng-objects-"))
@@ -103,7 +103,8 @@ class Store:
     def ask(self, method, key, body=b"", query=""):
         host, path = f"127.0.0.1:{self.port}", f"/{BUCKET}/{key}".rstrip("/")
         connection = http.client.HTTPConnection(host, timeout=START_S)
-        connection.request(method, f"{path}?{query}", body, signed(method, host, path, query, body))
+        connection.request(method, f"{path}?{query}", body,
+                           s3_signed_headers(method, host, path, query, body))
         with connection.getresponse() as answer:
             return answer.status, answer.read()
 
@@ -119,7 +120,7 @@ class Store:
         return {key for key in self.keys() if re.search(r"/[0-9a-f]{32}(\.segments)?$", key)}
 
 
-class Moto(Store):
+class MotoStore(S3Store):
     """The S3 mock moto. It starts quickly, keeps everything in memory, and accepts any
     signature."""
     checks_signatures = False
@@ -127,8 +128,8 @@ class Moto(Store):
     @staticmethod
     def install():
         home = INSTALLED / "moto"
-        install("moto", [sys.executable, "-m", "venv", home],
-                [home / "bin/pip", "install", "--no-compile", *MOTO])
+        install_once("moto", [sys.executable, "-m", "venv", home],
+                     [home / "bin/pip", "install", "--no-compile", *MOTO])
         return home
 
     def command(self):
@@ -137,14 +138,14 @@ class Moto(Store):
                  f"run_simple('127.0.0.1', {self.port}, create_backend_app('s3'), threaded=True)")]
 
 
-class Seaweed(Store):
+class SeaweedStore(S3Store):
     """SeaweedFS from conda-forge, which needs micromamba."""
     checks_signatures = True
 
     def command(self):
         home = INSTALLED / "seaweedfs"
-        install("seaweedfs", ["micromamba", "create", "-y", "-p", home, "--override-channels",
-                              "-c", "conda-forge", SEAWEED])
+        install_once("seaweedfs", ["micromamba", "create", "-y", "-p", home, "--override-channels",
+                                   "-c", "conda-forge", SEAWEED])
         (self.folder / "s3.json").write_text(json.dumps({"identities": [{
             "name": "bank", "credentials": [{"accessKey": KEY_ID, "secretKey": SECRET}],
             "actions": ["Admin", "Read", "Write", "List"]}]}))
@@ -158,15 +159,15 @@ class Seaweed(Store):
                 *(f"{name}={self.port + i}" for i, name in enumerate(ports))]
 
 
-def error(status, code):
+def s3_error_response(status, code):
     return status, f"<Error><Code>{code}</Code></Error>".encode()
 
 
-class GatewayHandler(http.server.BaseHTTPRequestHandler):
+class S3ProxyHandler(http.server.BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
     disable_nagle_algorithm = True
 
-    def forward(self):
+    def forward_to_store(self):
         connection = http.client.HTTPConnection("127.0.0.1", self.server.store.port)
         del self.headers["Expect"]
         connection.request(self.command, self.path, self.body, dict(self.headers))
@@ -176,7 +177,7 @@ class GatewayHandler(http.server.BaseHTTPRequestHandler):
     def serve(self):
         self.body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
         self.server.requests.append((self.command, self.path, self.client_address))
-        status, body = self.server.meddle(self) or self.forward()
+        status, body = self.server.meddle(self) or self.forward_to_store()
         self.send_response(status)
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()
@@ -188,15 +189,15 @@ class GatewayHandler(http.server.BaseHTTPRequestHandler):
         pass
 
 
-class Gateway(http.server.ThreadingHTTPServer):
+class FaultyS3Proxy(http.server.ThreadingHTTPServer):
     """A TLS proxy in front of an S3 store. Tests inject failures through the hook `meddle`, which
     may return a (status, body) to send instead of the store's response, or raise OSError."""
     request_queue_size = 128
 
     def __init__(self, store):
-        super().__init__(("127.0.0.1", free_ports(1)), GatewayHandler)
+        super().__init__(("127.0.0.1", free_ports(1)), S3ProxyHandler)
         self.store, self.requests = store, []
-        self.mend()
+        self.stop_failures()
         roots, key = store.folder / "roots.pem", store.folder / "gateway.pem"
         subprocess.run(["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=s",
                         "-addext", f"subjectAltName=IP:127.0.0.1,DNS:{BUCKET}.localhost",
@@ -208,7 +209,7 @@ class Gateway(http.server.ThreadingHTTPServer):
                      "object_store_url": f"https://127.0.0.1:{self.server_port}/{BUCKET}"}
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
-    def mend(self):
+    def stop_failures(self):
         """Stops injecting failures."""
         self.meddle = lambda _: None
 

@@ -13,13 +13,13 @@ BOUNDARY = "part"
 CURRENT_CAPTIONS = {"X-Captions": "current"}  # the header that the web UI sends
 
 
-class Answer(NamedTuple):
+class HttpResponse(NamedTuple):
     status: int
     headers: Any
     body: Any  # decoded JSON, raw bytes, or None if the body is empty
 
 
-def form_of(event: bytes, files: dict[str, tuple[str | None, bytes]]) -> bytes:
+def multipart_body(event: bytes, files: dict[str, tuple[str | None, bytes]]) -> bytes:
     """Builds a multipart/form-data body. `files` is {part name: (file name, content)}."""
     form = b""
     for part, (name, content) in {"event": (None, event), **files}.items():
@@ -30,15 +30,17 @@ def form_of(event: bytes, files: dict[str, tuple[str | None, bytes]]) -> bytes:
 
 
 class PageClient:
-    """One user's session in one web application (`side`), to whose prefix paths are relative. Each
-    call has its own connection, so a client survives a server restart and threads can share it."""
+    """One user's session in the web application that `side` names. Request paths are relative to
+    that application's URL prefix. Each call has its own connection, so a client survives a server
+    restart and threads can share it."""
 
     def __init__(self, port: int, side: str = "bank") -> None:
         self.port, self.side = port, side
         self.headers: dict[str, str] = dict(CURRENT_CAPTIONS)
 
-    def exchange(self, method: str, path: str, content: bytes | None = None,
-                 media_type: str = "application/json", *, is_unknown: bool = False) -> Answer:
+    def send_request(self, method: str, path: str, content: bytes | None = None,
+                     media_type: str = "application/json", *,
+                     is_unknown: bool = False) -> HttpResponse:
         """Sends a request. Set `is_unknown` if the route is not supposed to exist."""
         target = PREFIXES[self.side] + path
         connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=ANSWER_S)
@@ -46,33 +48,34 @@ class PageClient:
             connection.request(method, target, content,
                                {**self.headers, "Content-Type": media_type})
             answer = connection.getresponse()
-            said = answer.read()
+            received = answer.read()
         finally:
             connection.close()
-        schemas.api(self.side).check(method, target, answer.status, answer.headers, said,
+        schemas.api(self.side).check(method, target, answer.status, answer.headers, received,
                                      may_be_unknown=is_unknown)
         is_json = schemas.media_type_of(answer.headers).endswith("json")
-        body = json.loads(said) if is_json else said or None
+        body = json.loads(received) if is_json else received or None
         if cookie := answer.getheader("Set-Cookie"):
             self.headers["Cookie"] = cookie.split(";")[0]
         if path == "session" and answer.status == 200:
-            self.headers["X-Csrf-Token"] = json.loads(said)["csrf"]
-        return Answer(answer.status, answer.headers, body)
+            self.headers["X-Csrf-Token"] = json.loads(received)["csrf"]
+        return HttpResponse(answer.status, answer.headers, body)
 
     def call(self, method: str, path: str, body: Any = None,
              files: dict[str, tuple[str | None, bytes]] | None = None) -> tuple[int, Any]:
         """Sends a JSON body, with any files, and returns (status, body)."""
         content = json.dumps(body).encode() if body else None
         if files:
-            answer = self.exchange(method, f"with-files/{path}", form_of(content or b"{}", files),
-                                   f"multipart/form-data; boundary={BOUNDARY}")
+            answer = self.send_request(method, f"with-files/{path}",
+                                       multipart_body(content or b"{}", files),
+                                       f"multipart/form-data; boundary={BOUNDARY}")
         else:
-            answer = self.exchange(method, path, content)
+            answer = self.send_request(method, path, content)
         return answer.status, answer.body
 
     def start_session(self, **credentials: str) -> None:
         """Signs in. Waits for the port first, which opens later than the command socket."""
         until(lambda: is_listening(self.port))
         self.headers = dict(CURRENT_CAPTIONS)
-        status, said = self.call("POST", "session", credentials)
-        assert status == 200, said
+        status, answer = self.call("POST", "session", credentials)
+        assert status == 200, answer

@@ -6,12 +6,12 @@ from urllib.parse import urlsplit
 import requests
 import schemathesis
 
-from support.court.court_client import Key, signed
+from support.court.court_client import SigningKey, signed_headers
 from support.schemathesis_hooks import ndjson  # noqa: F401
 
 
 class Signature(requests.auth.AuthBase):
-    key = Key(os.environ["SIGNING_KEY"], "ccb.sd")
+    key = SigningKey(os.environ["SIGNING_KEY"], "ccb.sd")
 
     def __call__(self, request):
         parts = urlsplit(request.url)
@@ -19,8 +19,8 @@ class Signature(requests.auth.AuthBase):
         body = request.body or b""
         body = body.encode() if isinstance(body, str) else body
         kind = request.headers.get("Content-Type", "application/octet-stream")
-        request.headers.update(signed(self.key, request.method, target, body, kind,
-                                      base=os.environ["SIGNING_BASE"]))
+        request.headers.update(signed_headers(self.key, request.method, target, body, kind,
+                                              base=os.environ["SIGNING_BASE"]))
         return request
 
 

@@ -4,7 +4,8 @@ import subprocess
 
 import members
 
-ENOUGH = 24  # blocks, a few more than the first snapshot needs
+# A number of blocks, a few more than the chain needs for its first snapshot.
+ENOUGH = 24
 
 
 def join_by_snapshot(running, cluster):

@@ -1,7 +1,7 @@
 """The desk under `people: named`. Its three members of staff have accounts from before."""
 import json
 
-from support.named import PASSWORD, Named
+from support.named_accounts import PASSWORD, NamedAccounts
 from support.waiting import is_listening, until
 
 
@@ -9,17 +9,17 @@ def prepare(world):
     start_open = world.start
 
     def start():
-        court = Named(world.platform, court=True)
+        court = NamedAccounts(world.platform, court=True)
         start_open()
         world.chain.stop("bank")
-        bank = Named(world.bank)
+        bank = NamedAccounts(world.bank)
         world.chain.start_all()
-        bank.open(world.told["BANK"])
-        until(lambda: is_listening(int(world.told["COURT"].rpartition(":")[2])))
+        bank.sign_in_administrators(world.environment["BANK"])
+        until(lambda: is_listening(int(world.environment["COURT"].rpartition(":")[2])))
         people = {"sec": bank.sec, "ops": bank.ops, "court": court.sec}
         for person in people.values():
-            person.code()  # which frees the codes that the set-up has used
-        world.told |= {"PASSWORD": PASSWORD,
-                       "SECRETS": json.dumps({key: one.secret for key, one in people.items()})}
+            person.one_time_code()  # which frees the codes that the set-up has used
+        world.environment |= {"PASSWORD": PASSWORD, "SECRETS": json.dumps(
+            {key: one.secret for key, one in people.items()})}
 
     world.start = start

@@ -8,5 +8,6 @@ def prepare(world):
     calls.configure('calls_gateway_header: ""')
     world.staff = [("an", "security", "安志远", "云汀分行"),
                    ("wei", "operator", "魏海涛", "云汀分行")]
-    world.told |= {"CALLS": calls.url, "APP_KEY": str(calls.caller("app.bank").key_file),
-                   "APP_PORT": str(free_ports(1))}
+    world.environment |= {"CALLS": calls.url,
+                          "APP_KEY": str(calls.make_caller("app.bank").key_file),
+                          "APP_PORT": str(free_ports(1))}

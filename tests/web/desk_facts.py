@@ -14,6 +14,6 @@ def prepare(world):
         start()
         courts = [str(child.pid) for name, child in world.chain.children.items()
                   if name not in ("bank", "court")]
-        world.told.update(UNANSWERED=unanswered["contract_no"], WITNESSES=" ".join(courts))
+        world.environment.update(UNANSWERED=unanswered["contract_no"], WITNESSES=" ".join(courts))
 
     world.start = start_and_tell

@@ -5,7 +5,7 @@ import contextlib
 import threading
 import time
 
-from support.bank.case_commands import run_with_input
+from support.bank.case_commands import run_with_stdin
 
 import desk_alarms
 from postgres import throw_away
@@ -22,7 +22,7 @@ def obey(server, away):
 def prepare(world):
     def start_with_borrower():
         start()
-        made = run_with_input("379999199001010010\na borrower's long password", "account", "add",
+        made = run_with_stdin("379999199001010010\na borrower's long password", "account", "add",
                               "--config", world.bank, "--role", "borrower", "--by", "test")
         assert made.returncode == 0, made.stderr
 

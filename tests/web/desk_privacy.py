@@ -5,4 +5,4 @@ from add_borrowers import parties
 def prepare(world):
     world.staff = [("ruolan", "protection", "徐若兰", "云汀分行"),
                    ("liang", "chief", "梁振宇", "云汀分行")]
-    world.told["BORROWER"] = next(parties(world.loans))["证件号码"]
+    world.environment["BORROWER"] = next(parties(world.loans))["证件号码"]

@@ -8,7 +8,7 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 from PIL import Image
 
 from support.consortium import PROGRAM, ROOT
-from support.court.mock_court import Court
+from support.court.mock_court import MockCourt
 from support.signed_pdf import Authority, plain_pdf, sign
 
 from desk_sentences import day, plain_loan
@@ -45,14 +45,14 @@ def obey(court, reference="", manner=None, state=None, **members):
     """Its next answer has this manner; or a filing gets a new state, or other members as it is."""
     with court.lock:
         if manner:
-            court.manners.append(manner)
+            court.faults.append(manner)
         elif state:
-            court.move(reference, state, **members)
+            court.set_filing_state(reference, state, **members)
         else:
             status = court.statuses[reference]
             if members.pop("has_true_receipt", False):
-                members["receipt"] = court.receipt(status, court.lines[reference][-1],
-                                                   status["received_at"])
+                members["receipt"] = court.sign_receipt(status, court.lines[reference][-1],
+                                                        status["received_at"])
             status.update(members)
             court.changed.append(reference)
         return json.dumps(court.statuses.get(reference, {})).encode()
@@ -61,7 +61,7 @@ def obey(court, reference="", manner=None, state=None, **members):
 def open_court(world):
     folder = world.folder / "erring"
     folder.mkdir()
-    court = Court(PROGRAM, folder, "ccb.sd", [])
+    court = MockCourt(PROGRAM, folder, "ccb.sd", [])
     court.policy = json.loads((ROOT / "data/court/policy-1.json").read_text("utf-8"))
     others = re.sub(r"^court_(url|http_keys|receipt_keys):.*\n", "",
                     world.bank.read_text("utf-8"), flags=re.M)
@@ -82,7 +82,7 @@ def open_court(world):
 
     server = HTTPServer(("127.0.0.1", 0), Orders)
     threading.Thread(target=server.serve_forever, daemon=True).start()
-    world.told["ORDERS"] = f"http://127.0.0.1:{server.server_port}"
+    world.environment["ORDERS"] = f"http://127.0.0.1:{server.server_port}"
 
 
 def prepare(world):

@@ -50,7 +50,7 @@ def prepare(world):
         (folder / "started").touch()
 
     signal.signal(signal.SIGUSR1, start_anew)
-    world.told["WORLD"] = str(os.getpid())
+    world.environment["WORLD"] = str(os.getpid())
 
 
 def stamp(sheet, page):

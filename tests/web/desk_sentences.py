@@ -4,7 +4,7 @@ import json
 from datetime import datetime, timedelta
 
 from support.court.mock_court import CHINA
-from support.loans.claim_examples import Loan
+from support.loans.claim_examples import ExampleLoan
 
 
 def day(ago):
@@ -26,8 +26,8 @@ def plain_loan():
         ("loan.repayment", {"note_no": "JJ-HB-0", "principal": "0.00", "interest": "500.00",
                             "penalty": "0.00", "balance": "100000.00",
                             "occurred_at": f"{day(30)}T10:00:00+08:00"})]
-    return Loan(0, [{"event": kind[5:], "source": "core", "kind": kind, "fields": fields}
-                    for kind, fields in records])
+    return ExampleLoan(0, [{"event": kind[5:], "source": "core", "kind": kind, "fields": fields}
+                           for kind, fields in records])
 
 
 def prepare(world):

@@ -14,17 +14,17 @@ check = Checks()
 def main():
     with Consortium() as chain:
         s = ServedSuit(chain)
-        s.judge_earlier(20)
-        borrower = s.defendant(s.other)
+        s.report_backdated_judgment(20)
+        borrower = s.defendant_details(s.other)
         s.sign_in_party(s.other, borrower["number"]).submit("appeal", relief="减少利息",
                                                             text="我住院了")
         code = s.clerk.ask(f"{s.case}/defendants/{s.him}", {"act": "hand_out"})["code"]
-        told = {"COURT": f"http://127.0.0.1:{s.port}", "PARTY": s.page.url, "PASSWORD": PASSWORD,
-                "CLERK": s.clerk.name, "JUDGE": s.judge.name,
-                "ABOVE": s.staff("judge", "鲁99").name,
-                "CASE": s.case, "CASE_NUMBER": s.number, "NAME": s.name, "CODE": code,
-                "NUMBER": s.defendant(s.him)["number"], "FOLDER": str(chain.folder)}
-        check("the pages", run_browser_test(SimpleNamespace(told=told), "appeal", []))
+        environment = {"COURT": f"http://127.0.0.1:{s.port}", "PARTY": s.page.url,
+                       "PASSWORD": PASSWORD, "CLERK": s.clerk.name, "JUDGE": s.judge.name,
+                       "ABOVE": s.add_court_staff("judge", "鲁99").name,
+                       "CASE": s.case, "CASE_NUMBER": s.number, "NAME": s.name, "CODE": code,
+                       "NUMBER": s.defendant_details(s.him)["number"], "FOLDER": str(chain.folder)}
+        check("the pages", run_browser_test(SimpleNamespace(environment=environment), "appeal", []))
     check.finish()
 
 

@@ -10,16 +10,16 @@ import subprocess
 from datetime import date, datetime, time
 
 from PIL import Image
-from support.bank.bank_app import AppHandler, serve_app
-from support.bank.case_commands import run_with_input
-from support.case_news import tell
+from support.bank.case_commands import run_with_stdin
+from support.bank.mock_app_server import AppMessageHandler, start_mock_app_server
+from support.case_system_events import report_case_event
 from support.consortium import ROOT, Checks, Consortium, free_ports
-from support.documents.upload_samples import BROKEN, samples
-from support.loans.scripted_loan import PASSWORD, CourtStaff, ScriptedLoan, Staff
+from support.defendant_portal import DefendantClient, DefendantPortal
+from support.documents.upload_samples import BROKEN, all_upload_samples
+from support.loans.scripted_loan import PASSWORD, CourtStaffClient, ScriptedLoan, StaffClient
 from support.page_client import PageClient
-from support.party import PartyPage, Visitor
 from support.waiting import until
-from support.year.simulation import YearSimulation, add_lines
+from support.year.simulation import YearSimulation, append_lines
 
 from loan_life import pay
 
@@ -32,7 +32,7 @@ check = Checks()
 
 
 def told():
-    return [json.loads(body)["type"] for _, body in AppHandler.requests[1:]]
+    return [json.loads(body)["type"] for _, body in AppMessageHandler.requests[1:]]
 
 
 def is_signed(story, headers, body):
@@ -62,9 +62,9 @@ class Story:
         self.loan, self.note = self.played.loan, self.played.note
         self.numbers = {SHOP: self.loan.party.person.id_number,
                         GUARANTOR: self.loan.guarantor.id_number}
-        self.world, self.party = YearSimulation(chain, [self.played]), PartyPage(chain)
-        serve_app(self.world.bank)
-        add_lines(self.world.high / "platform.yaml", f"pages_port: {self.desk_port}")
+        self.world, self.party = YearSimulation(chain, [self.played]), DefendantPortal(chain)
+        start_mock_app_server(self.world.bank)
+        append_lines(self.world.high / "platform.yaml", f"pages_port: {self.desk_port}")
         self.slip = self.folder / "slip.jpg"
         Image.effect_noise((1200, 900), 60).save(self.slip, comment=MARK)
         assert MARK in self.slip.read_bytes()
@@ -101,10 +101,10 @@ def keep_in_march(s):
     for due, _ in s.note.schedule:
         if due < MARCH:
             s.played.pay(due, sum(s.note.due(due)))
-    s.world.begin_day(MARCH)
-    s.world.load_night([s.played], MARCH)
+    s.world.restart_on_day(MARCH)
+    s.world.submit_nightly_batch([s.played], MARCH)
     for number in s.numbers.values():
-        run_with_input(f"{number}\n{PASSWORD}", "account", "add", "--config", s.world.bank,
+        run_with_stdin(f"{number}\n{PASSWORD}", "account", "add", "--config", s.world.bank,
                        "--role", "borrower", "--by", "test")
     owner, guarantor = s.phone(SHOP), s.phone(GUARANTOR)
     s.id = until(lambda: get(owner, "home")["loans"])[0]["id"]
@@ -133,12 +133,12 @@ def keep_in_march(s):
         for i in own.keys() - his.keys() for part in ("certificate", "files/1")))
     check("the app hears of the instalment, at the second attempt under the same ID",
           until(told) == ["instalment.due"]
-          and len({headers["webhook-id"] for headers, _ in AppHandler.requests}) == 1)
+          and len({headers["webhook-id"] for headers, _ in AppMessageHandler.requests}) == 1)
     s.sealed = sealed
 
 
 def fall_behind_in_may(s):
-    s.world.begin_day(MAY)
+    s.world.restart_on_day(MAY)
     owner = s.phone(SHOP)
 
     def check_sum(what):
@@ -148,13 +148,13 @@ def fall_behind_in_may(s):
     check_sum("today's sum is what is overdue in the generator's books, not the whole loan")
     pay(s.played.rng, s.loan, s.played.diary, s.played.note_number, s.note,
         datetime.combine(MAY, time(8)), 500_000)
-    s.world.load_night([s.played], MAY)
+    s.world.submit_nightly_batch([s.played], MAY)
     check_sum("a payment of this morning lowers it")
 
 
 def sue_in_october(s):
-    s.world.begin_day(OCTOBER)
-    s.officer, s.reviewer = (Staff(s.world.port, s.world.bank, role, role)
+    s.world.restart_on_day(OCTOBER)
+    s.officer, s.reviewer = (StaffClient(s.world.port, s.world.bank, role, role)
                              for role in ("officer", "reviewer"))
     for person in (s.officer, s.reviewer):
         person.sign_in()
@@ -180,11 +180,11 @@ def sue_in_october(s):
     rules = json.loads((ROOT / "data/court/policy-1.json").read_bytes())
     name = s.officer.ask(s.suit)["suit"]["court"]
     court = next(row["code"] for row in rules["courts"] if row["name"] == name)
-    s.clerk, s.judge = (CourtStaff(s.desk_port, s.world.high / "platform.yaml", role, role, court)
-                        for role in ("clerk", "judge"))
+    s.clerk, s.judge = (CourtStaffClient(s.desk_port, s.world.high / "platform.yaml", role, role,
+                                         court) for role in ("clerk", "judge"))
     for person in (s.clerk, s.judge):
         person.sign_in()
-    accepted = run_with_input(PASSWORD, "court", "accept", draft["reference"], "--user", "clerk",
+    accepted = run_with_stdin(PASSWORD, "court", "accept", draft["reference"], "--user", "clerk",
                               "--socket", s.world.high / "court.sock")
     assert accepted.returncode == 0, accepted.stderr
     s.case_number = until(lambda: s.officer.ask(s.suit)["filed"].get("case_number"))
@@ -196,7 +196,7 @@ def sue_in_october(s):
 
 
 def hand_in(s):
-    code, owner = s.code(SHOP), Visitor(s.party.port)
+    code, owner = s.code(SHOP), DefendantClient(s.party.port)
     number = s.loan.party.enterprise.credit_code
     owner.start_session(case_number=s.case_number, number=number, code=code)
     s.kept = until(lambda: get(owner, "kept")["kept"], lambda kept: len(kept) == 3)
@@ -228,19 +228,20 @@ def hand_in(s):
 
 
 def remind_later(s):
-    s.world.begin_day(LATER)
+    s.world.restart_on_day(LATER)
     until(lambda: {"answer.due", "hearing.soon"} <= set(told()))
-    messages = [json.loads(body)["data"] for _, body in AppHandler.requests]
+    messages = [json.loads(body)["data"] for _, body in AppMessageHandler.requests]
     check("each message is sent once, and none to the guarantor, who is not served",
           len(told()) == 4 and len({m["customer"] for m in messages}) == 1, told())
-    check("they are signed", all(is_signed(s, *request) for request in AppHandler.requests))
+    check("they are signed", all(is_signed(s, *request) for request in AppMessageHandler.requests))
     check("they have no names, numbers or sums",
-          not any(secret in str(messages) for secret in s.played.secrets() if secret), messages)
+          not any(secret in str(messages) for secret in s.played.personal_data() if secret),
+          messages)
 
 
 def refuse_files_that_do_not_open(s):
     """The phone gives the sentences that tests/court/test_file_opens.py expects of the court."""
-    files = samples(s.folder)
+    files = all_upload_samples(s.folder)
     for name, _, content in files:
         (s.folder / name).write_bytes(content)
     s.play("files", loan=s.id, guarantor=s.numbers[GUARANTOR], samples=[f[:2] for f in files])
@@ -249,7 +250,7 @@ def refuse_files_that_do_not_open(s):
         {"file/1": ("file", (s.folder / "half a PNG").read_bytes())})
     check("a claim's attachment is checked", (status, said.get("detail")) == (400, BROKEN), said)
     s.clerk.sign_in()
-    owner = Visitor(s.party.port)
+    owner = DefendantClient(s.party.port)
     owner.start_session(case_number=s.case_number, number=s.loan.party.enterprise.credit_code,
                         code=s.code(SHOP))
     kept = until(lambda: get(owner, "kept")["kept"][3:])[0]["id"]
@@ -260,14 +261,15 @@ def refuse_files_that_do_not_open(s):
 
 def serve_guarantor_ahead(s):
     s.clerk.sign_in()
-    tell(s.world.case_port, s.case_number, "送达", "2026-11-03", who=s.loan.guarantor.name)
+    report_case_event(s.world.case_port, s.case_number, "送达", "2026-11-03",
+                      who=s.loan.guarantor.name)
     phone = s.phone(GUARANTOR)
     standing = until(lambda: get(phone, "home")["suits"])[0]["standing"]
     check("a service that is dated in the future is marked, and counts from today",
           (standing["served_on"], standing["served_ahead"]) == (str(LATER), "2026-11-03"), standing)
     check("that does not touch the owner's",
           get(s.phone(SHOP), "home")["suits"][0]["standing"]["served_ahead"] is None)
-    visitor = Visitor(s.party.port)
+    visitor = DefendantClient(s.party.port)
     visitor.start_session(case_number=s.case_number, number=s.numbers[GUARANTOR],
                           code=s.code(GUARANTOR))
     closed = closed_to(visitor)
@@ -294,13 +296,15 @@ def settle_and_judge(s):
     for person in (s.reviewer, s.phone(SHOP)):
         assert person.call("POST", events, {"act": "agree", "number": 1})[0] == 200
     check("and of the plan's instalment", until(lambda: told().count("instalment.due") == 2))
-    tell(s.world.case_port, s.case_number, "裁判", "2026-10-13", result="判决")
-    tell(s.world.case_port, s.case_number, "裁判送达", "2026-10-13", who=s.loan.party.name)
+    report_case_event(s.world.case_port, s.case_number, "裁判", "2026-10-13", result="判决")
+    report_case_event(s.world.case_port, s.case_number, "裁判送达", "2026-10-13",
+                      who=s.loan.party.name)
     check("and of his last day to appeal", until(lambda: "appeal.due" in told()))
 
 
 def complain_and_ask(s):
-    owner, handler = s.phone(SHOP), Staff(s.world.port, s.world.bank, "protection", "protection")
+    owner, handler = s.phone(SHOP), StaffClient(s.world.port, s.world.bank, "protection",
+                                                "protection")
     handler.sign_in()
     for path, body in (("grievances", {"act": "receive", "reason": "现金没有入账"}),
                        ("compensations", {"act": "claim", "loss": "50", "reason": "多收了罚息"}),

@@ -12,16 +12,16 @@ from pathlib import Path
 from PIL import Image, ImageChops, ImageFilter
 
 from support import verapdf
-from support.bank.case_commands import PASSWORDS, Desk, run_with_input
+from support.bank.case_commands import PASSWORDS, CaseCommands, run_with_stdin
 from support.consortium import ROOT, Checks, free_ports, run
-from support.court.court_client import PDF, Platform, document, item
+from support.court.court_client import PDF, CourtPlatform, evidence_item, filing_document
 from support.court.court_commands import (
-    PASSWORD, CaseSystem, configure_case_system, join_court, status)
-from support.court.court_commands import Desk as CourtDesk
-from support.court.court_restore import Pages
-from support.documents.self_checking import alter_originals, archive_of
+    PASSWORD, SandboxCaseSystem, configure_case_system, connect_bank_to_platform, filing_status)
+from support.court.court_commands import CourtCommands
+from support.court.court_restore import CourtPageClient
+from support.defendant_portal import PHOTO, DefendantPortal
+from support.documents.self_checking_html import alter_originals, open_embedded_archive
 from support.page_client import PageClient
-from support.party import PHOTO, PartyPage
 from support.waiting import until
 
 NAMES = {"ccb.sd": "鲁商示范银行", "court.sd": "演示省高级人民法院",
@@ -61,10 +61,10 @@ class Suit:
     """A suit that the bank has filed, and the court has registered and served."""
 
     def __init__(self, chain):
-        self.chain, self.page, desk = chain, PartyPage(chain), Desk(chain)
+        self.chain, self.page, desk = chain, DefendantPortal(chain), CaseCommands(chain)
         self.folder = Path(os.environ.get("SHOTS", chain.folder))
-        court_port, bank_port = join_court(chain, desk), free_ports(1)
-        CaseSystem(chain, 1)
+        court_port, bank_port = connect_bank_to_platform(chain, desk), free_ports(1)
+        SandboxCaseSystem(chain, 1)
         configure_case_system(chain, court_step_s=0)
         names = [{"organisation": key, "name": name} for key, name in NAMES.items()]
         with open(chain.place / "platform.yaml", "a", encoding="utf-8") as config:
@@ -73,29 +73,31 @@ class Suit:
             config.write(f"pages_port: {bank_port}\n")
         desk.branch = "鲁商示范银行股份有限公司云汀分行"
         desk.set_up()
-        self.filer = chain.open_court()
+        self.filer = chain.start_platform()
         contract = desk.ask("yu", "list")[1]["loans"][0]["contract_no"]
         self.name = desk.ask("yu", "draft", contract)[1]["drafts"][0]["reference"]
         desk.ask("feng", "approve", self.name, "--confirm")
         until(lambda: desk.ask("yu", "file", self.name)[0] == 0)
-        self.status = until(lambda: status(self.filer, self.name), lambda got: "evidence" in got
+        self.status = until(lambda: filing_status(self.filer,
+                                                  self.name), lambda got: "evidence" in got
                             and all(e["result"] != "pending" for e in got["evidence"]))
         self.line = json.loads(self.filer.get(f"/v1/files/{self.status['sm3']}")[2])
-        court = CourtDesk(chain, self.line["court"])
-        self.clerk, self.bank = Pages(court_port, "clerk"), PageClient(bank_port)
+        court = CourtCommands(chain, self.line["court"])
+        self.clerk, self.bank = CourtPageClient(court_port, "clerk"), PageClient(bank_port)
         self.bank.start_session(user="yu", password=PASSWORDS["yu"])
         check("before registration the receipt has no case number, and the clerk gets the file",
               "尚无案号" in first_page(self.at_court("receipt.pdf"))
-              and "文书/证据核验报告.pdf" in archive_of(self.at_court("case.html")).namelist())
+              and "文书/证据核验报告.pdf" in open_embedded_archive(
+                  self.at_court("case.html")).namelist())
         assert isinstance(court.act("clerk", "accept", self.name), dict)
-        self.number = until(lambda: status(self.filer, self.name).get("case_number"))
-        self.day = status(self.filer, self.name)["docket"][-1]["at"][:10]
+        self.number = until(lambda: filing_status(self.filer, self.name).get("case_number"))
+        self.day = filing_status(self.filer, self.name)["docket"][-1]["at"][:10]
         self.place, self.defendant = next((i, p) for i, p in enumerate(self.line["participants"], 1)
                                           if p["role"] == "defendant")
         served = self.clerk.call("POST", f"cases/ccb.sd/{self.name}/docket",
                                  {"code": "served", "on": self.day, "party": self.place})
         assert served[0] == 200, served
-        self.visitor = self.page.visitor(*self.identity())
+        self.visitor = self.page.sign_in_defendant(*self.identity())
 
     def identity(self):
         number = self.defendant["id_number"]
@@ -145,7 +147,7 @@ def check_report(suit):
 def check_receipts(suit):
     receipt = suit.at_court("receipt.pdf")
     check("bank and court get the same receipt", receipt == suit.at_bank("receipt.pdf"))
-    run_with_input(PASSWORDS["yu"], "account", "add",
+    run_with_stdin(PASSWORDS["yu"], "account", "add",
                    "--config", suit.chain.chain / "bank/config.yaml",
                    "--name", "far", "--person", "far", "--branch", "别处支行", "--role", "officer",
                    "--by", "test")
@@ -174,15 +176,15 @@ def check_later_evidence(suit):
         suit.filer.put(content)
     taken = suit.filer.post({
         "reference": "MORE", "kind": "evidence", "court": suit.line["court"], "about": suit.name,
-        "documents": [document("evidence_list", PDF)],
-        "evidence": [{**item(90, card), "name": f"居民身份证{ARCHIVE_MARK}",
+        "documents": [filing_document("evidence_list", PDF)],
+        "evidence": [{**evidence_item(90, card), "name": f"居民身份证{ARCHIVE_MARK}",
                       "proves": "案外人的身份"}]})
     check("the report covers later evidence",
           "其中1份无法证明" in first_page(suit.at_bank("report.pdf")), taken)
     check("its receipt names the suit",
           suit.number in first_page(suit.filer.get("/v1/filings/MORE/receipt.pdf")[2]))
-    his = archive_of(suit.visitor.get("suit/case.html")[1])
-    courts = archive_of(suit.at_court("case.html"))
+    his = open_embedded_archive(suit.visitor.get("suit/case.html")[1])
+    courts = open_embedded_archive(suit.at_court("case.html"))
     check("another person's identity card is only in the court's file, and his file says so",
           card in map(courts.read, courts.namelist()) and card not in map(his.read, his.namelist())
           and f"90 居民身份证{ARCHIVE_MARK}：含有他人" in his.read("说明.txt").decode())
@@ -219,14 +221,14 @@ def check_in_browser(suit, certificate, said):
     given = {"FOLDER": str(suit.folder), "ADDRESS": address,
              "COURT": f"http://127.0.0.1:{suit.clerk.port}", "SUIT": suit.name,
              "PASSWORD": PASSWORD.strip(), "INDEX": str(said["position"]["index"]),
-             "ENTRY": f"{suit.page.url}#t={suit.page.ticket(*suit.identity())}"}
+             "ENTRY": f"{suit.page.url}#t={suit.page.get_sign_in_ticket(*suit.identity())}"}
     done = subprocess.run([f"{node}/node", ROOT / "web/tests/case_papers.js"], check=False,
                           env=os.environ | given)
     check("the browser's part", done.returncode == 0)
 
 
 def main():
-    with Platform() as chain:
+    with CourtPlatform() as chain:
         suit = Suit(chain)
         papers = [check_report(suit), *check_receipts(suit)]
         check_later_evidence(suit)

@@ -10,10 +10,11 @@ from urllib.parse import urlencode
 
 from support.bank.staff_ui import run_browser_test
 from support.consortium import Checks, free_ports
-from support.court.clean_suits import CleanSuits
-from support.court.court_client import COURT, PDF, ROOT, Platform, document, party, suit
-from support.court.court_commands import PASSWORD, Desk, status
-from support.court.court_restore import Pages
+from support.court.acceptable_suits import AcceptableSuits
+from support.court.court_client import (
+    COURT, PDF, ROOT, CourtPlatform, build_filing, filing_document, filing_party)
+from support.court.court_commands import PASSWORD, CourtCommands, filing_status
+from support.court.court_restore import CourtPageClient
 from support.waiting import until
 
 check = Checks()
@@ -44,8 +45,8 @@ class StalledCaseSystem(BaseHTTPRequestHandler):
 class Court:
     def __init__(self, chain):
         self.chain, self.port = chain, free_ports(1)
-        self.told = {"COURT": f"http://127.0.0.1:{self.port}", "PASSWORD": PASSWORD.strip(),
-                     "ID_NUMBER": FLORIST, "SINGLES": str(SINGLES)}
+        self.environment = {"COURT": f"http://127.0.0.1:{self.port}", "PASSWORD": PASSWORD.strip(),
+                            "ID_NUMBER": FLORIST, "SINGLES": str(SINGLES)}
         self.config = chain.place / "platform.yaml"
         rules = json.loads((ROOT / "data/court/policy-1.json").read_bytes())
         (chain.place / "rules").mkdir()
@@ -59,13 +60,13 @@ class Court:
                          f"case_system_url: http://127.0.0.1:{cases.server_port}\n"
                          f"case_system: {ROOT}/data/court/case-system-2020.json\n")
         chain.start_all()
-        self.filer, desk = chain.open_court(), Desk(chain)
+        self.filer, desk = chain.start_platform(), CourtCommands(chain)
         for name, (unit, role, person) in STAFF.items():
             desk.run("account", "add", "--config", self.config, "--name", name, "--person", person,
                      "--branch", unit, "--role", role, "--by", "test")
-        self.clerk, self.other, self.third = (Pages(self.port, name)
+        self.clerk, self.other, self.third = (CourtPageClient(self.port, name)
                                               for name in ("fang", "other", "bai"))
-        self.clean = CleanSuits(chain, self.filer)
+        self.clean = AcceptableSuits(chain, self.filer)
 
     def file(self, *lines):
         results = self.filer.post(*lines)
@@ -96,20 +97,20 @@ def accept_rest(clerk, batch, *more):
 
 
 def check_search(court):
-    court.file(suit("RETURNED", elements={"contract_number": "XW-2026-0417"},
-                    evidence=court.clean.evidence[0], participants=[
-                        party("plaintiff", "91379999MA00000016"),
-                        party("defendant", "92379999MA00000026", name="晨露花店",
-                              elements={"representative": "宋海涛", "entity_type":
-                                        f"个体工商户（经营者：宋海涛，身份证号码{OPERATOR}，住云汀市）"}),
-                        party("third_party", FLORIST, name="罗春燕", type="person")]),
-               suit("MOVED"), suit("UNSERVED", batch="sandbox:accept"),
-               suit("ANSWERED", batch="sandbox:accept"))
+    court.file(build_filing(
+        "RETURNED", elements={"contract_number": "XW-2026-0417"}, evidence=court.clean.evidence[0],
+        participants=[filing_party("plaintiff", "91379999MA00000016"), filing_party(
+            "defendant", "92379999MA00000026", name="晨露花店",
+            elements={"representative": "宋海涛", "entity_type":
+                      f"个体工商户（经营者：宋海涛，身份证号码{OPERATOR}，住云汀市）"}),
+                      filing_party("third_party", FLORIST, name="罗春燕", type="person")]),
+               build_filing("MOVED"), build_filing("UNSERVED", batch="sandbox:accept"),
+               build_filing("ANSWERED", batch="sandbox:accept"))
 
     def find(text, clerk=court.clerk):
         return references(clerk.ask("POST", "inbox/find", {"q": text})[1]["filings"])
     for text in ("XW-2026-0417", "ｘｗ—2026—0417", "jj-returned", FLORIST.lower(), FLORIST[-6:],
-                 "海涛", OPERATOR, status(court.filer, "RETURNED")["evidence"][0]["id"]):
+                 "海涛", OPERATOR, filing_status(court.filer, "RETURNED")["evidence"][0]["id"]):
         check(f"{text} finds the suit", find(text) == ["RETURNED"], find(text))
     for text in ("001X", "-", "XW-2026-0418", "个体工商户"):
         check(f"{text} finds nothing", find(text) == [], find(text))
@@ -119,16 +120,17 @@ def check_search(court):
     check("a note's number finds a transfer", references(moved) == ["MOVED"], moved)
     decide(court.clerk, "RETURNED", "supplement")
     court.file({"reference": "MORE", "kind": "supplement", "court": COURT, "about": "RETURNED",
-                "documents": [document("identity", PDF)]})
+                "documents": [filing_document("identity", PDF)]})
     decide(court.clerk, "RETURNED", "supplement")
 
 
 def check_batch(court):
     clerk = court.clerk
-    court.file(*(court.clean.suit(f"A{n}") for n in range(4)),
-               court.clean.suit("VAGUE", address="云汀市"), court.clean.suit("BARE", evidence=[]))
+    court.file(*(court.clean.build_filing(f"A{n}") for n in range(4)),
+               court.clean.build_filing("VAGUE", address="云汀市"),
+               court.clean.build_filing("BARE", evidence=[]))
     check("four clean suits are no batch", draw(clerk)[0] == 409)
-    court.file(*(court.clean.suit(f"A{n}") for n in range(4, 8)))
+    court.file(*(court.clean.build_filing(f"A{n}") for n in range(4, 8)))
     answer = draw(clerk)
     assert answer[0] == 200, clerk.ask("GET", "inbox?q=A7")
     batch = answer[1]["batches"][0]
@@ -136,7 +138,7 @@ def check_batch(court):
     check("only clean suits are drawn", sorted(samples + rest) == [f"A{n}" for n in range(8)])
     check("the sample has three and the largest claim", len(samples) == 4 and "A7" in samples)
     court.chain.kill("court")
-    court.filer = court.chain.open_court()
+    court.filer = court.chain.start_platform()
     clerk.start_session(user="fang", password=PASSWORD.strip())
     check("neither a restart nor a second draw changes it",
           draw(clerk)[0] == 409 and clerk.ask("GET", "batches")[1]["batches"] == [batch])
@@ -156,7 +158,7 @@ def check_batch(court):
 
 
 def check_failed_sample(court):
-    court.file(*(court.clean.suit(f"F{n}", court=OTHER_COURT) for n in range(5)))
+    court.file(*(court.clean.build_filing(f"F{n}", court=OTHER_COURT) for n in range(5)))
     batch = draw(court.other)[1]["batches"][0]
     decide(court.other, batch["samples"][0]["reference"], "supplement")
     for reference in references(batch["samples"]):
@@ -186,7 +188,7 @@ def counts(supervisor):
 
 def leave_paper_unforwarded(court):
     case, today = "cases/ccb.sd/ANSWERED", court.clerk.ask("GET", "session")[1]["today"]
-    until(lambda: status(court.filer, "ANSWERED").get("case_number"))
+    until(lambda: filing_status(court.filer, "ANSWERED").get("case_number"))
     court.clerk.ask("POST", f"{case}/docket", {"code": "served", "on": today, "party": 2})
     court.clerk.ask("POST", f"{case}/defendants/2", {"act": "hand_in", "name": "收条", "on": today},
                     {"paper/1": ("scan.pdf", PDF)})
@@ -194,12 +196,13 @@ def leave_paper_unforwarded(court):
 
 def check_supervisors(court):
     leave_paper_unforwarded(court)
-    before = watch(Pages(court.port, "city"))
+    before = watch(CourtPageClient(court.port, "city"))
     check("nothing is late on the first day", before["total"] == 0 and "next_due" in before, before)
     court.clerk.ask("GET", "filings/ccb.sd/VAGUE")
     pass_days(court, 25)
-    decide(Pages(court.port, "fang"), "RETURNED", "return")
-    province, city, district, county = (Pages(court.port, name) for name in list(STAFF)[1:5])
+    decide(CourtPageClient(court.port, "fang"), "RETURNED", "return")
+    province, city, district, county = (CourtPageClient(court.port, name)
+                                        for name in list(STAFF)[1:5])
     until(lambda: watch(city, kind="open")["total"] == 0)
     own = {"late": 59, "unserved": 1, "unforwarded": 1, "registered": 2, "twice": 1,
            "returned": 1, "out": 2}
@@ -230,18 +233,18 @@ def check_supervisors(court):
     check("a supervisor opens no case", district.ask("GET", "filings/ccb.sd/VAGUE")[0] == 403)
     check("the supervisor's page", run_browser_test(court, "court_watch", []))
     pass_days(court, 32)
-    later = counts(Pages(court.port, "city"))["云汀市青棠区人民法院"]
+    later = counts(CourtPageClient(court.port, "city"))["云汀市青棠区人民法院"]
     check("steps count for 30 days", own.keys() - later.keys() == {"twice", "out"}, later)
 
 
 def main():
-    with Platform() as chain:
+    with CourtPlatform() as chain:
         court = Court(chain)
         check_search(court)
         check_batch(court)
         check_failed_sample(court)
-        court.file(*(court.clean.suit(f"S2026-{n:03}") for n in range(50)))
-        court.file(*(court.clean.suit(f"T{n}", court=THIRD_COURT) for n in range(SINGLES)))
+        court.file(*(court.clean.build_filing(f"S2026-{n:03}") for n in range(50)))
+        court.file(*(court.clean.build_filing(f"T{n}", court=THIRD_COURT) for n in range(SINGLES)))
         check("the clerk's pages", run_browser_test(court, "court_day", []))
         check_supervisors(court)
     check.finish()

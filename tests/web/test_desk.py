@@ -23,7 +23,7 @@ def main():
             importlib.import_module(f"desk_{name}").prepare(world)
         world.start()
         if os.environ.get("STAY"):
-            print(*(f"{key}={value}" for key, value in world.told.items()), flush=True)
+            print(*(f"{key}={value}" for key, value in world.environment.items()), flush=True)
             signal.pause()
         is_good = run_browser_test(world, name, options)
         if not is_good:

@@ -6,10 +6,10 @@ import subprocess
 from urllib.parse import quote
 
 from support.consortium import ROOT, Checks
-from support.court import party_case
-from support.court.court_client import Platform, party
+from support.court import registered_suit
+from support.court.court_client import CourtPlatform, filing_party
 from support.court.court_commands import PASSWORD
-from support.court.court_restore import Pages
+from support.court.court_restore import CourtPageClient
 
 check = Checks()
 DOCUMENT, ADDRESS = "所持证件不是居民身份证", "起诉状所列地址不在内地"
@@ -32,7 +32,7 @@ def check_questions(case, clerk):
 
     def enter(place, result):
         step = {"code": "domicile", "party": place, "result": result}
-        return case.desk("clerk", "docket", step, None)[0]
+        return case.post_as_staff("clerk", "docket", step, None)[0]
     check("a document or an address from outside prompts the question",
           asked() == [None, *(why for *_, why in DEFENDANTS)], asked())
     check("each question is a task",
@@ -54,12 +54,12 @@ def check_search(clerk):
 
 
 def main():
-    party_case.PARTICIPANTS[1:] = [
-        party("defendant", number, name=name, type="person", address=address)
+    registered_suit.PARTICIPANTS[1:] = [
+        filing_party("defendant", number, name=name, type="person", address=address)
         for name, number, address, _ in DEFENDANTS]
-    with Platform() as chain:
-        case = party_case.Case(chain)
-        clerk = Pages(case.desk_port, "clerk")
+    with CourtPlatform() as chain:
+        case = registered_suit.RegisteredSuit(chain)
+        clerk = CourtPageClient(case.desk_port, "clerk")
         check_search(clerk)
         check_questions(case, clerk)
         node = subprocess.check_output([ROOT / "tools/node.sh"], text=True).strip()

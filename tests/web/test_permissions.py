@@ -13,15 +13,15 @@ import sys
 import unittest
 import zipfile
 
-from support.bank.case_commands import run_with_input
+from support.bank.case_commands import run_with_stdin
 from support.bank.staff_ui import StaffUiSetup, run_browser_test
 from support.canaries import CANARIES
 from support.consortium import Consortium
 from support.destruction import Office
 from support.evidence_client import contract, open_api, repayment, wait_published
 from support.http_api.route_table import ROUTES
-from support.named import Named
-from support.robots.fake_robot import LocalConnection
+from support.named_accounts import NamedAccounts
+from support.robots.fake_robot import UnixHttpConnection
 from support.signed_pdf import plain_pdf
 
 NEAR, FAR, CLOSED = "青棠支行", "澜屿支行", "滨河支行"
@@ -66,7 +66,8 @@ class Permissions(unittest.TestCase):
         cls.office.operators()
         world.configure(world.bank, "closed_branches:", f"  - name: {CLOSED}",
                         f"    successor: {NEAR}")
-        cls.bank, cls.court = bank, court = Named(world.bank), Named(world.platform, court=True)
+        cls.bank, cls.court = bank, court = NamedAccounts(world.bank), NamedAccounts(world.platform,
+                                                                                     court=True)
         cls.chain.start_program("court", "court", world.platform)
         cls.api = open_api(cls.chain)
         cls.sockets = {"bank": cls.chain.socket, "court": world.platform.with_name("court.sock")}
@@ -75,12 +76,12 @@ class Permissions(unittest.TestCase):
                 (bank, {"officer": NEAR, "reviewer": NEAR, "protection": "", "treasurer": "",
                         "chief": ""}),
                 (court, {"clerk": "鲁9902", "judge": "鲁9902", "supervisor": "鲁"})):
-            house.open(world.told[house.side.upper()])
+            house.sign_in_administrators(world.environment[house.side.upper()])
             cls.people[house.side] = {
                 "operator": house.ops, "security": house.sec, "auditor": house.aud,
-                **{role: house.person(role, role, unit, person=NAMES.get(role, role))
+                **{role: house.add_staff(role, role, unit, person=NAMES.get(role, role))
                    for role, unit in units.items()}}
-        cls.staff, cls.far = cls.people["bank"], bank.person("far", "reviewer", FAR)
+        cls.staff, cls.far = cls.people["bank"], bank.add_staff("far", "reviewer", FAR)
         cls.record = cls.push(
             contract_of(MARKED, {**BORROWER, "sub_branch": NEAR, "borrower.kind": "个体工商户"}),
             repayment("p", MARKED, kind="loan.party", fields={
@@ -92,7 +93,7 @@ class Permissions(unittest.TestCase):
     @classmethod
     def tearDownClass(cls):
         """No marker has reached a refusal, the audit log or a process's log."""
-        status, log = cls.bank.aud.confirmed("POST", "log/file", {"act": ""})
+        status, log = cls.bank.aud.call_with_one_time_code("POST", "log/file", {"act": ""})
         assert status == 200 and log["count"], log
         texts = [log["csv"], *cls.refusals,
                  *((cls.chain.folder / f"{name}.log").read_text(errors="replace")
@@ -108,7 +109,7 @@ class Permissions(unittest.TestCase):
         return answer["id"]
 
     def post(self, who, path, body=None, expected=200):
-        status, answer = self.staff.get(who, who).confirmed("POST", path, body)
+        status, answer = self.staff.get(who, who).call_with_one_time_code("POST", path, body)
         self.assertEqual(status, expected, answer)
         if status != 200:
             self.refusals.append(str(answer))
@@ -122,14 +123,14 @@ class Permissions(unittest.TestCase):
         file = self.chain.folder / f"session-{person.side}-{person.name}"
         os.environ["GUZHENG_SESSION"] = str(file)
         if not file.exists():
-            done = run_with_input(f"{person.password}\n{person.code()}", "sign-in",
+            done = run_with_stdin(f"{person.password}\n{person.one_time_code()}", "sign-in",
                                   "--user", person.name, "--socket", self.sockets[person.side])
             self.assertEqual(done.returncode, 0, done.stderr)
         return file
 
     def command(self, role, *arguments, refusal=""):
         self.session_file(self.staff[role])
-        done = run_with_input(self.staff[role].code(), *arguments)
+        done = run_with_stdin(self.staff[role].one_time_code(), *arguments)
         self.assertEqual(done.returncode, int(bool(refusal)), done.stderr)
         self.assertIn(refusal, done.stderr)
         return done.stdout
@@ -138,12 +139,12 @@ class Permissions(unittest.TestCase):
 
     def ask_route(self, route, person, headers=None):
         if "socket" in route.door:
-            connection = LocalConnection(self.sockets[person.side])
+            connection = UnixHttpConnection(self.sockets[person.side])
             session = {"X-Session": self.session_file(person).read_text().strip()}
         else:
             connection = http.client.HTTPConnection("127.0.0.1", person.port, timeout=60)
             session = person.headers
-        body = json.dumps({"act": route.word or "none", route.member or "": 1})
+        body = json.dumps({"act": route.body_act or "none", route.required_field or "": 1})
         connection.request(route.method, re.sub(r"\{\w+\}", "0", route.path),
                            None if route.method == "GET" else body, session | (headers or {}))
         answer = connection.getresponse()
@@ -214,7 +215,7 @@ class Permissions(unittest.TestCase):
             self.bank.database.sql(idle)
             return person.call("GET", "me")[0]
 
-        person = self.bank.person("idle", "officer", NEAR)
+        person = self.bank.add_staff("idle", "officer", NEAR)
         self.assertEqual([status_after_idling(person, headers)
                           for headers in ({}, {"X-Unattended": "1"})], [200, 401])
 
@@ -317,7 +318,8 @@ class Permissions(unittest.TestCase):
     def test_commands_disclose_one_loan_at_a_time(self):
         def fetch(*words):
             self.session_file(self.staff["chief"])
-            return run_with_input(f"核对\n{self.staff['chief'].code()}", *words, "--socket",
+            return run_with_stdin(f"核对\n{self.staff['chief'].one_time_code()}", *words,
+                                  "--socket",
                                   self.chain.socket, "-o", self.chain.folder / "".join(words))
 
         voucher = "voucher", "repayments", "--contract", "HT-2026-0003"
@@ -354,8 +356,8 @@ class Permissions(unittest.TestCase):
 
         def destroy(role):
             self.session_file(self.staff[role])
-            return run_with_input(f"期满\n{self.staff[role].code()}", "destroy-matter", "--config",
-                                  self.world.bank, "--order", self.office.order).stderr
+            return run_with_stdin(f"期满\n{self.staff[role].one_time_code()}", "destroy-matter",
+                                  "--config", self.world.bank, "--order", self.office.order).stderr
 
         for second, refusal in ("chief", "须由两人"), ("protection", "保存期"):
             self.office.write(self.record)
@@ -369,10 +371,10 @@ class Permissions(unittest.TestCase):
     def test_the_pages(self):
         self.bank.database.sql("UPDATE staff SET last_step = 0")
         self.bank.database.sql("UPDATE session SET code_s = code_s - 601")
-        self.world.told["PEOPLE"] = json.dumps({
+        self.world.environment["PEOPLE"] = json.dumps({
             f"{side} {role}": [person.headers["Cookie"], base64.b32decode(person.secret).hex()]
             for side, people in self.people.items() for role, person in people.items()})
-        self.world.told["MARKERS"] = json.dumps(MARKERS)
+        self.world.environment["MARKERS"] = json.dumps(MARKERS)
         self.assertTrue(run_browser_test(self.world, "permissions", []))
 
 

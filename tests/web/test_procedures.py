@@ -8,15 +8,15 @@ import subprocess
 from datetime import datetime
 from pathlib import Path
 
-from support.bank.case_commands import Desk, run_with_input
+from support.bank.case_commands import CaseCommands, run_with_stdin
 from support.consortium import COURTS, Checks, Consortium, count, free_ports, run
 from support.destruction import Office, order, said
 from support.evidence_client import Api
 from support.loans import scripted_loan
-from support.loans.scripted_loan import SCAN, Staff
-from support.suits import defendant_phones
+from support.loans.scripted_loan import SCAN, StaffClient
+from support.suits import defendant_phone_checks
 from support.waiting import until
-from support.year.simulation import add_lines, set_clock
+from support.year.simulation import append_lines, set_simulated_date
 
 from add_borrowers import parties
 
@@ -31,24 +31,24 @@ check = Checks()
 
 class ProcedureSetup:
     def __init__(self, chain):
-        self.chain, self.desk, self.port = chain, Desk(chain), free_ports(1)
+        self.chain, self.desk, self.port = chain, CaseCommands(chain), free_ports(1)
         self.office = Office(chain, check)
         self.office.operators()
         keys = [run("keygen", "--purpose", "backup", "--name", name, "--out",
                     chain.folder / name).stdout.strip() for name in ("safe", "one", "two")]
         self.keepers = keys[1:]
-        add_lines(self.desk.config, f"backup_keys: {keys[:1]}")
-        add_lines(self.desk.config, f"pages_port: {self.port}", "robot_socket: robots.sock",
-                  "call_list: ['负责人 梁振宇（虚构） 15410000002']")
+        append_lines(self.desk.config, f"backup_keys: {keys[:1]}")
+        append_lines(self.desk.config, f"pages_port: {self.port}", "robot_socket: robots.sock",
+                     "call_list: ['负责人 梁振宇（虚构） 15410000002']")
         self.desk.branch = "云汀分行"
         self.desk.set_up(FIRST_MORNING)
-        self.staff = {role: Staff(self.port, self.desk.config, role, role, person=person)
+        self.staff = {role: StaffClient(self.port, self.desk.config, role, role, person=person)
                       for role, person in INVENTED_STAFF.items()}
-        self.staff["far"] = Staff(self.port, self.desk.config, "far", "officer", "别处支行")
+        self.staff["far"] = StaffClient(self.port, self.desk.config, "far", "officer", "别处支行")
         first, *_, last = parties(chain.folder / "overdue")
         self.sued, self.unsued = first["合同编号"], last["合同编号"]
-        self.customer, self.other = (defendant_phones.Phone(self.desk, self.port, row["证件号码"])
-                                     for row in (first, last))
+        self.customer, self.other = (defendant_phone_checks.DefendantPhone(
+            self.desk, self.port, row["证件号码"]) for row in (first, last))
         until(lambda: self.customer.ask("home")["loans"] and self.other.ask("home")["loans"])
         self.signed_in = set()
 
@@ -60,7 +60,7 @@ class ProcedureSetup:
 
     def restart_on(self, day):
         self.chain.stop_all()
-        set_clock(day)
+        set_simulated_date(day)
         self.chain.start_all()
         self.signed_in.clear()
 
@@ -69,11 +69,11 @@ class ProcedureSetup:
         subprocess.run([f"{node}/node", ROOT / "web/tests/procedures/walk.js", part], check=True,
                        env={**REAL_CLOCK, **told, "BANK": f"http://127.0.0.1:{self.port}",
                             "PASSWORD": scripted_loan.PASSWORD, "CUSTOMER": self.customer.number,
-                            "CUSTOMER_PASSWORD": defendant_phones.PASSWORD})
+                            "CUSTOMER_PASSWORD": defendant_phone_checks.PASSWORD})
         print(f"ok   in Chromium: {part}", flush=True)
 
     def command(self, user, *words):
-        return said(run_with_input(scripted_loan.PASSWORD, *words, "--user", user,
+        return said(run_with_stdin(scripted_loan.PASSWORD, *words, "--user", user,
                                    "--socket", self.chain.socket))
 
     def records(self, contract):
@@ -211,7 +211,7 @@ def check_exit(w, letter):
     export = ("exit", "export", "--folder", w.chain.folder / "export", "--socket", w.chain.socket)
     says("an export needs keepers", run(*export).stderr, "keeper_keys")
     without_keepers = w.desk.config.read_bytes()
-    add_lines(w.desk.config, f"keeper_keys: {w.keepers}")
+    append_lines(w.desk.config, f"keeper_keys: {w.keepers}")
     w.restart_on("2026-12-30")
     w.browse("shut")
     done = until(lambda: run(*export), lambda done: done.returncode == 0)
@@ -258,7 +258,7 @@ def check_timer(w):
 
 
 def main():
-    set_clock(FIRST_DAY)
+    set_simulated_date(FIRST_DAY)
     with Consortium() as chain:
         w = ProcedureSetup(chain)
         suit = w.desk.ask("yu", "draft", w.sued)[1]["drafts"][0]["reference"]

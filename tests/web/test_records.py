@@ -7,7 +7,7 @@ from types import SimpleNamespace
 from support.bank.staff_ui import run_browser_test
 from support.consortium import Checks
 from support.court.court_commands import PASSWORD
-from support.court.dishonest_bank import BORROWER, DishonestBank, complaint, example_loan
+from support.court.dishonest_bank import BORROWER, DishonestBank, complaint_elements, example_loan
 from support.waiting import until
 
 check = Checks()
@@ -15,28 +15,30 @@ check = Checks()
 
 def main():
     with DishonestBank() as world:
-        log = world.start_log()
+        log = world.start_evidence_log()
         loans = {name: example_loan(log, f"HT-{name}") for name in ("clean", "omitting", "later")}
         world.start_court()
         # The third loan gets no tallies, as if it had defaulted before the bank's upgrade.
-        world.live_through_default([loans["clean"], loans["omitting"]], [loans["omitting"]])
+        world.simulate_default_period([loans["clean"], loans["omitting"]], [loans["omitting"]])
         for reference, loan in loans.items():
-            world.sue(reference, loan, elements=complaint(loan))
-            loan.tally()
-            assert world.deliver(reference, loan.entries)[0] == 200
+            world.file_suit(reference, loan, elements=complaint_elements(loan))
+            loan.add_chain_end_marker()
+            assert world.deliver_loan_records(reference, loan.entries)[0] == 200
         number = world.case_number("later")
-        world.enter_step("clerk", "later", "served", party=2)
-        world.enter_step("clerk", "later", "hearing", on="2026-11-20", time="09:00",
-                         room="第一法庭")
-        world.go_to("10-09")
+        world.add_docket_entry("clerk", "later", "served", party=2)
+        world.add_docket_entry("clerk", "later", "hearing", on="2026-11-20", time="09:00",
+                               room="第一法庭")
+        world.advance_to_day("10-09")
         until(lambda: world.plaintiff.get("/v1/filings")[0] == 200)
-        loans["later"].repay("10781.59", "3697.50", "5437.50", compound="83.41")
-        loans["later"].tally()
-        assert world.deliver("later", loans["later"].entries)[0] == 200
-        told = {"COURT": f"http://127.0.0.1:{world.desk_port}", "PASSWORD": PASSWORD.strip(),
-                "PARTY": f"{world.page.url}#t={world.page.ticket(number, BORROWER)}"}
+        loans["later"].add_repayment("10781.59", "3697.50", "5437.50", compound="83.41")
+        loans["later"].add_chain_end_marker()
+        assert world.deliver_loan_records("later", loans["later"].entries)[0] == 200
+        environment = {
+            "COURT": f"http://127.0.0.1:{world.desk_port}", "PASSWORD": PASSWORD.strip(),
+            "PARTY": f"{world.page.url}#t={world.page.get_sign_in_ticket(number, BORROWER)}"}
         del os.environ["LD_PRELOAD"]  # Node does not start under libfaketime.
-        check("the pages", run_browser_test(SimpleNamespace(told=told), "records", []))
+        check("the pages",
+              run_browser_test(SimpleNamespace(environment=environment), "records", []))
     check.finish()
 
 

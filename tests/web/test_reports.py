@@ -6,10 +6,10 @@ import subprocess
 from datetime import datetime, timedelta
 from decimal import Decimal
 
-from support.bank.branch import Branch, Suit
+from support.bank.suit_corrections import BankWithWebUi, DraftedSuit
 from support.consortium import ROOT, Checks, Consortium
 from support.court.mock_court import CHINA
-from support.loans.scripted_loan import PASSWORD, Staff
+from support.loans.scripted_loan import PASSWORD, StaffClient
 from support.waiting import until
 
 TODAY = datetime.now(CHINA).date()
@@ -31,7 +31,7 @@ class Office:
     """Four suits that the court has accepted, each with an open fee."""
 
     def __init__(self, chain):
-        self.desk = desk = Branch(chain)
+        self.desk = desk = BankWithWebUi(chain)
         drafts = desk.ask("yu", "draft", "--all")[1]["drafts"]
         self.references = sorted(draft["reference"] for draft in drafts)[:5]
         for n in range(4):
@@ -42,14 +42,15 @@ class Office:
         desk, reference = self.desk, self.references[n]
         desk.ask("feng", "approve", reference, "--confirm")
         desk.ask("yu", "file", reference)
-        desk.wait_state(reference, "filed")
-        desk.court.move(reference, "accepted", case_number=f"（2026）鲁9902民初{n + 1}号", fee={
-            "amount": f"{n + 3}210.50", "paid": "0.00", "due_by": day(3 + n // 2 * 12),
-            "payment_code": f"0037000026000000123{n}"})
+        desk.wait_for_filing_state(reference, "filed")
+        desk.court.set_filing_state(
+            reference, "accepted", case_number=f"（2026）鲁9902民初{n + 1}号", fee={
+                "amount": f"{n + 3}210.50", "paid": "0.00", "due_by": day(3 + n // 2 * 12),
+                "payment_code": f"0037000026000000123{n}"})
 
     def hire(self, role, branch="云汀分行", name=None):
-        person = Staff(self.desk.port, self.desk.config, name or role, role, branch,
-                       person=NAMES.get(role))
+        person = StaffClient(self.desk.port, self.desk.config, name or role, role, branch,
+                             person=NAMES.get(role))
         person.sign_in()
         return person
 
@@ -59,7 +60,8 @@ class Office:
 
     def credit(self, reference, paid):
         court = self.desk.court
-        court.move(reference, "accepted", fee={**court.statuses[reference]["fee"], "paid": paid})
+        court.set_filing_state(reference, "accepted",
+                               fee={**court.statuses[reference]["fee"], "paid": paid})
 
 
 def check_refusals(office):
@@ -135,8 +137,8 @@ def check_waiting_cases(office):
 def check_raised_fee(office):
     """After an amendment the court asks for more than the entered payment has covered."""
     reference, court = office.references[0], office.desk.court
-    court.move(reference, "accepted",
-               fee={**court.statuses[reference]["fee"], "amount": "3710.50", "due_by": day(5)})
+    court.set_filing_state(reference, "accepted", fee={**court.statuses[reference]["fee"],
+                                                       "amount": "3710.50", "due_by": day(5)})
     sheet = until(office.sheet, lambda sheet: len(sheet["due"] + sheet["sent"]) == 4)
     raised = [row for row in sheet["due"] if row["suit"]["reference"] == reference]
     check("the rest of a raised fee is due, not on its way",
@@ -166,9 +168,9 @@ def check_suit_on_paper(office):
 
 def check_totals(office):
     earlier = office.chief.ask(f"reports?to={day(-2)}")["total"]
-    suit = Suit(office.desk, office.references[3])
-    _, refusal = suit.push("loan.repayment", {"note_no": suit.text["notes"][0]["no"],
-                           "principal": "20000.00", "interest": "0.00", "penalty": "0.00"})
+    suit = DraftedSuit(office.desk, office.references[3])
+    _, refusal = suit.push_record("loan.repayment", {"note_no": suit.text["notes"][0]["no"],
+                                  "principal": "20000.00", "interest": "0.00", "penalty": "0.00"})
     assert not refusal, refusal
     total = until(lambda: office.chief.ask(f"reports?from={day(-1)}")["total"],
                   lambda total: total["recovered"] == "20000.00")
@@ -190,7 +192,7 @@ def check_totals(office):
 def await_refund(office, what, amount, cause=None):
     """The task, the sheet and the report agree on the only refund; without an amount, on none."""
     def read():
-        return ([duty.get("amount") for duty in office.officer.todos()
+        return ([duty.get("amount") for duty in office.officer.todo_items()
                  if duty["code"] == "refund" and duty["is_waiting"]],
                 [(row.get("amount"), row["cause"]) for row in office.sheet()["refunds"]
                  if not row["suit"]["is_entered"]],
@@ -206,7 +208,7 @@ def check_refunds(office):
     office.accept(4)
     [due] = until(lambda: [row for row in office.sheet()["due"]
                            if row["suit"]["reference"] == reference])
-    court.move(reference, "deemed_withdrawn")
+    court.set_filing_state(reference, "deemed_withdrawn")
     until(lambda: reference not in str(office.sheet()))
     route = f"suits/{reference}/days"
     for is_mistake in True, False:

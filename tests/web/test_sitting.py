@@ -7,9 +7,9 @@ from types import SimpleNamespace
 
 from support.bank.staff_ui import run_browser_test
 from support.consortium import Checks, Consortium
-from support.court.heard_cases import COURT, HeardCases
-from support.court.sealed_drafts import printed
-from support.loans.scripted_loan import PASSWORD, CourtStaff
+from support.court.judgment_pdfs import text_to_pdf
+from support.court.undefended_cases import COURT, UndefendedCases
+from support.loans.scripted_loan import PASSWORD, CourtStaffClient
 
 check = Checks()
 CASES = int(sys.argv[1]) if len(sys.argv) > 1 else 5
@@ -26,7 +26,7 @@ def path_of(case):
 def check_before(w):
     def drafts(who, cases):
         return who.send("judgments/drafts", {"cases": cases})
-    other = CourtStaff(w.port, w.config, "other", "judge", COURT)
+    other = CourtStaffClient(w.port, w.config, "other", "judge", COURT)
     other.sign_in()
     plain, guaranteed = w.later
     check("a judge lists only his own cases", w.judge.ask("cases")["to_judge"] == CASES
@@ -53,7 +53,8 @@ def check_after(w):
               == ["debtor", "joint"][:len(page["defendants"])]
               and page["decision"]["stage"] == "computed", page)
     case = w.later[1]
-    paper = printed(f"民事判决书\n{w.judge.ask(path_of(case))['case_number']}\n判决如下：驳回。")
+    paper = text_to_pdf(
+        f"民事判决书\n{w.judge.ask(path_of(case))['case_number']}\n判决如下：驳回。")
     body, file = {"cases": [case]}, ("paper/1", ("判决书.pdf", paper))
     refuses("a clerk uploads no judgment", w.clerk.send("judgments/sealed", body, *file), 403, "")
     refuses("one before the hearing needs a reason", w.judge.send("judgments/sealed", body, *file),
@@ -62,11 +63,12 @@ def check_after(w):
 
 def main():
     with Consortium() as chain:
-        w = HeardCases(chain, CASES, has_later=True)
+        w = UndefendedCases(chain, CASES, has_later=True)
         check_before(w)
-        told = {"COURT": f"http://127.0.0.1:{w.port}", "PASSWORD": PASSWORD, "CASES": str(CASES),
-                "FOLDER": str(chain.folder)}
-        check("the pages", run_browser_test(SimpleNamespace(told=told), "sitting", []))
+        environment = {"COURT": f"http://127.0.0.1:{w.port}", "PASSWORD": PASSWORD,
+                       "CASES": str(CASES), "FOLDER": str(chain.folder)}
+        check("the pages",
+              run_browser_test(SimpleNamespace(environment=environment), "sitting", []))
         check_after(w)
     check.finish()
 

@@ -9,17 +9,17 @@ import zlib
 from urllib.parse import quote, unquote
 
 from PIL import Image
-from support.bank.audit_log import stored_lines
-from support.bank.case_commands import Desk
+from support.bank.audit_log import read_audit_entries
+from support.bank.case_commands import CaseCommands
 from support.consortium import ROOT, Checks, Consortium, free_ports
-from support.court.court_client import COURT, PDF, Platform, document, item
-from support.court.party_case import GUARANTOR, KEEPER, SHOP, Case
+from support.court.court_client import COURT, PDF, CourtPlatform, evidence_item, filing_document
+from support.court.registered_suit import GUARANTOR, KEEPER, SHOP, RegisteredSuit
+from support.defendant_portal import DefendantClient
 from support.page_client import PageClient
-from support.party import Visitor
 from support.signed_pdf import pdf_of, stream
-from support.suits.defendant_phones import PASSWORD, Phone
+from support.suits.defendant_phone_checks import PASSWORD, DefendantPhone
 from support.waiting import until
-from support.year.simulation import add_lines
+from support.year.simulation import append_lines
 
 from add_borrowers import parties
 
@@ -63,7 +63,7 @@ def address_of(client, path, name="材料"):
 
 def download(client, address):
     """As a downloader does it, without the client's cookie."""
-    return PageClient(client.port, client.side).exchange("GET", address)
+    return PageClient(client.port, client.side).send_request("GET", address)
 
 
 def name_of(answer):
@@ -85,10 +85,10 @@ def check_pictures(case, keeper, ledger):
     poster = hand_in(keeper, pdf_with([b"0 0 99 99 re f"], HUGE), "海报")
     check("a huge page has no more pixels", Image.open(io.BytesIO(
         keeper.get(f"{poster}&view=page&page=1")[1])).size == (1754, 1754))
-    case.enter_step("clerk", "served", party=3)
-    guarantor = case.page.visitor(case.number, GUARANTOR)
+    case.add_docket_entry("clerk", "served", party=3)
+    guarantor = case.page.sign_in_defendant(case.number, GUARANTOR)
     for view in ("facts", "page&page=1"):
-        asked = [(Visitor(keeper.port), ledger), (guarantor, ledger),
+        asked = [(DefendantClient(keeper.port), ledger), (guarantor, ledger),
                  (keeper, "suit/evidence/3?place=2")]
         codes = [who.get(f"{path}&view={view}")[0] for who, path in asked]
         check(f"view={view} has the route's own access check", codes == [401, 404, 403], codes)
@@ -98,8 +98,8 @@ def check_damaged(case, keeper):
     cut_off = LEDGER[:40]
     case.filer.put(cut_off)
     case.filer.post({"reference": "MORE", "kind": "evidence", "court": COURT, "about": "S",
-                     "documents": [document("evidence_list", PDF)],
-                     "evidence": [item(90, cut_off)]})
+                     "documents": [filing_document("evidence_list", PDF)],
+                     "evidence": [evidence_item(90, cut_off)]})
     path = "suit/evidence/90"
     status, facts = keeper.get(f"{path}?view=facts")
     check("a PDF that cannot be read has no pages, and can be saved",
@@ -127,7 +127,7 @@ def check_tokens(case, keeper, ledger):
     check("an address answers HEAD and two downloads without a cookie", size == len(LEDGER)
           and download(keeper, address).body == download(keeper, address).body == LEDGER)
     check("the route's own answer has not changed", keeper.get(ledger)[1] == LEDGER
-          and "Content-Disposition" not in keeper.exchange("GET", ledger).headers)
+          and "Content-Disposition" not in keeper.send_request("GET", ledger).headers)
     for what, other, status in (
             ("another file", address.replace("papers/1/", "papers/2/"), 403),
             ("another defendant's seat", address.replace("place=2", "place=3"), 403),
@@ -139,7 +139,7 @@ def check_tokens(case, keeper, ledger):
         check(f"a token does not serve for {what}", answer.status == status, answer)
     check("nor for a route that has no file",
           download(keeper, f"suit?view=download&token={token}").status == 401)
-    again = case.keeper()
+    again = case.sign_in_shopkeeper()
     his = address_of(again, ledger)
     codes = [download(again, one).status for one in (address, his)]
     check("a token ends when he enters again elsewhere", codes == [403, 200], codes)
@@ -152,7 +152,7 @@ def check_tokens(case, keeper, ledger):
 
 def check_logs(chain, token):
     chain.stop("court")
-    lines = stored_lines(chain.databases["court"].path)
+    lines = read_audit_entries(chain.databases["court"].path)
     reads = [line for line in lines if line.get("route") == "GET /party/api/papers/{number}/file"
              and line["result"] == "done"]
     check("the audit log has one line for each paper that was read", len(reads) == 3, reads)
@@ -173,7 +173,7 @@ def check_expiry(case, ledger):
         "LD_PRELOAD": "/usr/$LIB/faketime/libfaketimeMT.so.1", "NO_FAKE_STAT": "1",
         "FAKETIME_TIMESTAMP_FILE": str(clock), "FAKETIME_NO_CACHE": "1",
         "FAKETIME_DONT_FAKE_MONOTONIC": "1", "ASAN_OPTIONS": "verify_asan_link_order=0"})
-    keeper = case.keeper()
+    keeper = case.sign_in_shopkeeper()
     address = address_of(keeper, ledger)
     codes = [status_at(200, address), status_at(301, address), keeper.get("suit")[0]]
     check("a token ends after five minutes, while its session goes on", codes == [200, 403, 200],
@@ -189,9 +189,9 @@ def play(scene, **given):
 
 
 def check_court(chain):
-    case = Case(chain)
-    case.enter_step("clerk", "served", party=2)
-    keeper = case.keeper()
+    case = RegisteredSuit(chain)
+    case.add_docket_entry("clerk", "served", party=2)
+    keeper = case.sign_in_shopkeeper()
     ledger = hand_in(keeper, LEDGER, "账本")
     hand_in(keeper, photo(), "收条")
     until(lambda: keeper.get("papers/1/certificate")[0] == 200)
@@ -199,24 +199,25 @@ def check_court(chain):
     check_damaged(case, keeper)
     check_names(keeper, ledger)
     token = check_tokens(case, keeper, ledger)
-    play("defendant", ENTRY=f"{case.page.url}#t={case.page.ticket(case.number, KEEPER, [SHOP])}")
+    play("defendant",
+         ENTRY=f"{case.page.url}#t={case.page.get_sign_in_ticket(case.number, KEEPER, [SHOP])}")
     check_logs(chain, token)
     check_expiry(case, ledger)
 
 
 def check_bank(chain):
-    desk, port = Desk(chain), free_ports(1)
-    add_lines(desk.config, f"pages_port: {port}")
+    desk, port = CaseCommands(chain), free_ports(1)
+    append_lines(desk.config, f"pages_port: {port}")
     desk.set_up()
     number = next(parties(chain.folder / "overdue"))["证件号码"]
-    phone = Phone(desk, port, number)
+    phone = DefendantPhone(desk, port, number)
     loan = until(lambda: phone.call("GET", "home")[1]["loans"])[0]["id"]
     play("borrower", BANK=f"http://127.0.0.1:{port}", NUMBER=number, PASSWORD=PASSWORD.strip(),
          LOAN=loan)
 
 
 def main():
-    with Platform() as chain:
+    with CourtPlatform() as chain:
         check_court(chain)
     with Consortium() as chain:
         check_bank(chain)

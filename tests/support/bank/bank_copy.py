@@ -31,7 +31,7 @@ class BankCopy:
             self.process = subprocess.Popen(
                 [PROGRAM, "bank", "--config", str(self.folder / "config.yaml")],
                 stdin=subprocess.DEVNULL, stdout=log, stderr=log)
-        self.until(lambda status: True)
+        self.wait_for_status(lambda status: True)
 
     def stop(self):
         self.process.terminate()
@@ -47,26 +47,26 @@ class BankCopy:
     def status(self):
         return read_status(self.socket)
 
-    def until(self, is_so):
-        """Waits until the bank's status satisfies `is_so`, and returns that status."""
-        def look():
+    def wait_for_status(self, condition):
+        """Waits until the bank's status satisfies `condition`, and returns that status."""
+        def poll_status():
             status = self.status()
             if not status and self.process.poll() is not None:
                 sys.exit("the bank has ended: " + self.log()[-2000:])
             return status
-        return until(look, lambda status: status and is_so(status))
+        return until(poll_status, lambda status: status and condition(status))
 
-    def submit(self, part, wait=True):
+    def submit_new_batch(self, part, wait=True):
         folder, _ = self.chain.batch(part=part, loans=2)
         answer = run("submit", "--socket", self.socket, "--json", *(["--wait"] if wait else []),
                      folder)
         accepted = json.JSONDecoder().raw_decode(answer.stdout)[0] if answer.stdout else {}
         return count(accepted, "accepted") == rows(folder) if accepted else False
 
-    def post(self, wire):
+    def post_submission(self, submission):
         """Posts another member's submission to the log, and returns the HTTP status."""
         request = urllib.request.Request(
-            self.url + "/submission", wire,
+            self.url + "/submission", submission,
             {"Content-Type": "application/vnd.guzheng.submission"})
         try:
             with urllib.request.urlopen(request, timeout=20) as answer:

@@ -5,7 +5,7 @@ import subprocess
 import time
 
 from support.consortium import (PROGRAM, count)
-from support.loans.fixtures import write_overdue
+from support.loans.generated_loans import write_overdue_loans
 
 OVERDUE = 9  # the number of loans that make_overdue.py generates
 PASSWORDS = {"yu": "officer's long password", "xue": "another officer's one",
@@ -13,12 +13,12 @@ PASSWORDS = {"yu": "officer's long password", "xue": "another officer's one",
 ANSWER_S = 3600 if os.environ.get("GUZHENG_SOAK") else 120
 
 
-def run_with_input(text, *arguments):
+def run_with_stdin(text, *arguments):
     return subprocess.run([PROGRAM, *map(str, arguments)], input=text + "\n", text=True,
                           capture_output=True, timeout=ANSWER_S, check=False)
 
 
-class Desk:
+class CaseCommands:
     """The bank's staff, who run `guzheng case` commands against a test bank."""
     branch = "青棠支行"  # the sub-branch of the staff accounts
 
@@ -27,7 +27,7 @@ class Desk:
         self.config = chain.chain / "bank/config.yaml"
 
     def write_loans(self, folder, now):
-        write_overdue(folder, now)
+        write_overdue_loans(folder, now)
 
     def set_up(self, now=None):
         """Starts the bank with staff accounts, the litigation settings and the overdue loans."""
@@ -37,7 +37,7 @@ class Desk:
             config.write(f"suits: {overdue}/suit-facts.json\n")
         self.chain.start_all()
         for name, role in (("yu", "officer"), ("xue", "officer"), ("feng", "reviewer")):
-            made = run_with_input(PASSWORDS[name], "account", "add", "--config", self.config,
+            made = run_with_stdin(PASSWORDS[name], "account", "add", "--config", self.config,
                                   "--name", name, "--person", name, "--branch", self.branch,
                                   "--role", role, "--by", "test")
             assert made.returncode == 0, made.stderr
@@ -46,13 +46,13 @@ class Desk:
 
     def ask(self, user, *arguments, password=None):
         """Runs `guzheng case` as `user`. Returns (exit status, JSON output or else stderr)."""
-        answer = run_with_input(password or PASSWORDS.get(user, "x"), "case", *arguments,
+        answer = run_with_stdin(password or PASSWORDS.get(user, "x"), "case", *arguments,
                                 "--user", user, "--socket", self.chain.socket,
                                 "--json", "--current-captions")
         return answer.returncode, json.loads(answer.stdout or "null") or answer.stderr
 
 
-def check_drafts(desk, check):
+def draft_and_check_suits(desk, check):
     """Drafts and checks a suit for every loan. Returns the references by contract number."""
     _, listed = desk.ask("yu", "list")
     check("the loans in default wait for a suit", len(listed["loans"]) == OVERDUE

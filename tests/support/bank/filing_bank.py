@@ -1,8 +1,8 @@
 """A bank that files suits, driven by `guzheng case`."""
 
-from support.bank.case_commands import Desk
+from support.bank.case_commands import CaseCommands
 from support.consortium import PROGRAM, free_ports
-from support.court.mock_court import Court
+from support.court.mock_court import MockCourt
 from support.waiting import until
 
 COURTS = [{"code": "鲁9902", "name": "云汀市青棠区人民法院"},
@@ -13,12 +13,12 @@ COURTS = [{"code": "鲁9902", "name": "云汀市青棠区人民法院"},
 SETTLED_S = 90
 
 
-class Filer(Desk):
+class FilingBank(CaseCommands):
     """A bank that files its suits with a mock court."""
 
     def __init__(self, chain):
         super().__init__(chain)
-        self.court = Court(PROGRAM, chain.folder, "ccb.sd", COURTS)
+        self.court = MockCourt(PROGRAM, chain.folder, "ccb.sd", COURTS)
         self.call_port = free_ports(1)
         self.calls = f"http://127.0.0.1:{self.call_port}"
         with open(self.config, "a", encoding="utf-8") as config:
@@ -28,7 +28,7 @@ class Filer(Desk):
                          f"court_read_every: 2s\ncourt_call_port: {self.call_port}\n"
                          f"court_call_base: {self.calls}\n")
 
-    def approved(self):
+    def draft_and_approve_all(self):
         """Drafts and approves all suits, and returns their references."""
         _, answer = self.ask("yu", "draft", "--all")
         references = sorted(d["reference"] for d in answer["drafts"])
@@ -42,15 +42,15 @@ class Filer(Desk):
         return {f["reference"]: f for suit in answer["suits"] for f in suit["filings"]} \
             if status == 0 else None
 
-    def wait(self, reference, is_so):
-        """Waits until the filing satisfies `is_so`, and returns the filing."""
+    def wait_for_filing(self, reference, condition):
+        """Waits until the filing satisfies `condition`, and returns the filing."""
         return until(lambda: (self.filings() or {}).get(reference),
-                     lambda filing: filing and is_so(filing))
+                     lambda filing: filing and condition(filing))
 
-    def wait_state(self, reference, state):
-        return self.wait(reference, lambda f: f["state"] == state)
+    def wait_for_filing_state(self, reference, state):
+        return self.wait_for_filing(reference, lambda f: f["state"] == state)
 
 
-def tasks(filing):
+def open_task_names(filing):
     """Returns the names of a filing's open tasks."""
     return {t["task"] for t in filing["tasks"]}

@@ -5,30 +5,31 @@ from datetime import datetime
 
 from support.consortium import free_ports, run
 from support.services.message_sinks import (
-    CHAT_SECRET, MAIL_PASSWORD, ChatSink, MailSink, make_tls, write_secret)
+    CHAT_SECRET, MAIL_PASSWORD, MockChatServer, MockMailServer, make_tls_context, write_secret_file)
 from support.waiting import is_listening, until
 
-ROUNDS_S = 1  # long enough for the job to repeat a message several times
+# This wait spans several runs of the reminder job, so a duplicate message would arrive in it.
+ROUNDS_S = 1
 STAFF = [("yu", "officer", "云汀分行"), ("feng", "reviewer", "云汀分行"),
          ("cao", "officer", "别处支行")]
 
 
-def set_clock(text):
-    wanted = datetime.fromisoformat(text + "+08:00").timestamp()
+def set_clock(china_time):
+    wanted = datetime.fromisoformat(china_time + "+08:00").timestamp()
     os.environ["GUZHENG_TEST_CLOCK_OFFSET_S"] = str(int(wanted - time.time()))
 
 
-class Bank:
+class RemindingBank:
     def __init__(self, chain):
         self.chain, self.folder, self.port = chain, chain.chain / "bank", free_ports(1)
         self.config = self.folder / "config.yaml"
         self.plain = self.config.read_text("utf-8")
-        tls = make_tls(self.folder)
-        self.mail, self.chat = MailSink(tls), ChatSink(tls)
+        tls = make_tls_context(self.folder)
+        self.mail, self.chat = MockMailServer(tls), MockChatServer(tls)
         for name, text in [("mail", MAIL_PASSWORD), ("sign", CHAT_SECRET), ("wrong", "other"),
                            ("open", MAIL_PASSWORD),
                            *((k, self.chat.url(k)) for k in ("wecom", "dingtalk", "feishu"))]:
-            write_secret(self.folder / name, text)
+            write_secret_file(self.folder / name, text)
         (self.folder / "open").chmod(0o644)
 
     def configure(self, **changes):
@@ -41,19 +42,19 @@ class Bank:
         self.config.write_text(self.plain + "".join(f"{name}: {value}\n" for name, value
                                                     in rows.items() if value), "utf-8")
 
-    def trial(self, **changes):
+    def send_test_message(self, **changes):
         """Changes the settings and runs `guzheng try-message`. Returns (exit status, output)."""
         self.configure(**changes)
         done = run("try-message", "--config", self.config)
         return done.returncode, done.stdout + done.stderr
 
-    def restart(self, when):
+    def restart_at(self, when):
         self.chain.stop_all()
         set_clock(when)
         self.chain.start_all()
         until(lambda: is_listening(self.port))
 
-    def damage_loan(self, handle):
+    def corrupt_stored_loan(self, handle):
         """Corrupts a loan, so that neither its sub-branch nor its deadlines can be determined."""
         self.chain.stop_all()
         sql = self.chain.databases["bank"].sql
@@ -69,9 +70,10 @@ class Bank:
         got += [("chat", text) for text in self.chat.texts]
         return [(who, text) for who, text in got if not text.startswith("固证告警")]
 
-    def take(self, wanted):
-        """Waits for `wanted` messages and any extra ones. Clears and returns {recipient: text}."""
-        until(lambda: len(self.received_messages()) >= wanted)
+    def collect_messages(self, count):
+        """Waits for `count` mail or chat messages, and briefly for any extra ones. Empties the mock
+        servers and returns {recipient: text}."""
+        until(lambda: len(self.received_messages()) >= count)
         time.sleep(ROUNDS_S)
         got = self.received_messages()
         self.mail.mails.clear()

@@ -4,9 +4,9 @@ import re
 import subprocess
 from pathlib import Path
 
-from support.bank.case_commands import run_with_input
+from support.bank.case_commands import run_with_stdin
 from support.consortium import PROGRAM, count, free_ports
-from support.loans.fixtures import write_overdue
+from support.loans.generated_loans import write_overdue_loans
 
 ROOT = Path(__file__).resolve().parents[3]
 
@@ -17,7 +17,8 @@ STAFF = [("yu", "officer", "于雅静", "云汀分行"), ("feng", "reviewer", "�
 
 
 class StaffUiSetup:
-    """A bank and court with the demonstration's folder layout, so that the same helpers work."""
+    """A bank and a court for the browser tests. Their folders are laid out as in the demonstration,
+    so that the browser tests' helpers work with both."""
 
     def __init__(self, chain):
         self.chain, self.folder, port = chain, chain.chain, free_ports(2)
@@ -26,10 +27,11 @@ class StaffUiSetup:
         self.staff = STAFF
         self.loans = self.folder / "overdue"
         self.settings = self.loans / "suit-facts.json"
-        self.told = {"FOLDER": str(self.folder), "GUZHENG": PROGRAM,
-                     "BANK": f"http://127.0.0.1:{port}", "COURT": f"http://127.0.0.1:{port + 1}",
-                     "PUSH": f"http://127.0.0.1:{chain.api_port}"}
-        write_overdue(self.loans)
+        self.environment = {"FOLDER": str(self.folder), "GUZHENG": PROGRAM,
+                            "BANK": f"http://127.0.0.1:{port}",
+                            "COURT": f"http://127.0.0.1:{port + 1}",
+                            "PUSH": f"http://127.0.0.1:{chain.api_port}"}
+        write_overdue_loans(self.loans)
         keys = {name: (self.platform.parent / f"{name}.vkey").read_text("utf-8").strip()
                 for name in ("http", "receipt")}
         self.configure(self.platform, f"pages_port: {port + 1}")
@@ -48,7 +50,7 @@ class StaffUiSetup:
         self.chain.start_program("court", "court", self.platform)
         self.chain.start_all()
         for name, role, person, branch in self.staff:
-            made = run_with_input(PASSWORD, "account", "add", "--config", self.bank, "--name", name,
+            made = run_with_stdin(PASSWORD, "account", "add", "--config", self.bank, "--name", name,
                                   "--person", person, "--branch", branch, "--role", role,
                                   "--by", "test")
             assert made.returncode == 0, made.stderr
@@ -57,11 +59,11 @@ class StaffUiSetup:
             assert count(self.chain.submit(day), "refused") == 0
 
 
-def run_browser_test(world, name, options):
+def run_browser_test(setup, name, options):
     node = subprocess.run([ROOT / "tools/node.sh"], capture_output=True, text=True, check=True)
     done = subprocess.run([node.stdout.strip() + "/node", "--test", "--test-reporter=spec",
                            *options, ROOT / f"web/tests/desk/{name}.test.js"],
-                          env={**os.environ, **world.told}, text=True, capture_output=True,
+                          env={**os.environ, **setup.environment}, text=True, capture_output=True,
                           check=False, timeout=SCRIPT_S)
     print(done.stdout + done.stderr)
     return done.returncode == 0 and re.search(r"skipped 0$", done.stdout, re.M)

@@ -14,7 +14,7 @@ from typing import Any
 
 from support import schemas
 from support.consortium import Consortium, run
-from support.documents.small_files import pdf
+from support.documents.minimal_files import pdf
 
 ROOT = Path(__file__).resolve().parents[3]
 
@@ -24,7 +24,7 @@ PDF = pdf("a paper")
 ED25519, START_S, PUBLISHED_S = 1087, 30, 60
 
 
-class Key:
+class SigningKey:
     """An Ed25519 key. `guzheng keygen` generates it unless its file exists."""
     library = ctypes.CDLL("libcrypto.so.3")
     for name in ("EVP_PKEY_new_raw_private_key", "EVP_MD_CTX_new"):
@@ -56,7 +56,7 @@ def sm3(content):
     return hashlib.new("sm3", content).hexdigest()
 
 
-def signed(key, method, target, body=b"", kind=None, **changes):
+def signed_headers(key, method, target, body=b"", kind=None, **changes):
     """Returns the headers of a signed request. `changes` may override base, created, nonce, keyid,
     covered and digest."""
     parts = {"@method": method, "@target-uri": changes.get("base", BASE) + target}
@@ -75,7 +75,7 @@ def signed(key, method, target, body=b"", kind=None, **changes):
     return {**headers, "Signature-Input": f"sig={params}", "Signature": f"sig=:{value}:"}
 
 
-class Filer:
+class FilingClient:
     """A filing API client on one connection. It checks every response against the OpenAPI
     schema."""
 
@@ -96,7 +96,7 @@ class Filer:
 
     def ask(self, method, target, body=b"", kind=None, **changes):
         return self.send(method, target, body,
-                         signed(self.key, method, target, body, kind, **changes))
+                         signed_headers(self.key, method, target, body, kind, **changes))
 
     def get(self, target):
         return self.ask("GET", target)
@@ -120,30 +120,30 @@ def ndjson(*lines):
                      else json.dumps(line, ensure_ascii=False).encode()) + b"\n" for line in lines)
 
 
-def document(slot, content):
+def filing_document(slot, content):
     """Builds a filing's entry for one document. `slot` is the kind of document."""
     return {"slot": slot, "name": f"{slot}.pdf", "sm3": sm3(content)}
 
 
-def party(role, number, **changes):
-    return {"role": role, "type": "organisation", "name": "示例商店", "id_number": number,
+def filing_party(role, id_no, **changes):
+    return {"role": role, "type": "organisation", "name": "示例商店", "id_number": id_no,
             **changes}
 
 
 SLOTS = ["complaint", "identity", "authority", "evidence_list", "service_address"]
 
 
-def suit(reference, **changes):
+def build_filing(reference, **changes):
     """Builds a complete filing. All its documents are the file `PDF`, which must be uploaded."""
     return {"reference": reference, "kind": "first_instance", "court": COURT,
             "cause": "金融借款合同纠纷", "amount": "530978.61", "subject": [f"JJ-{reference}"],
-            "participants": [party("plaintiff", "91379999MA00000016"),
-                             party("defendant", "92379999MA00000026")],
+            "participants": [filing_party("plaintiff", "91379999MA00000016"),
+                             filing_party("defendant", "92379999MA00000026")],
             "elements": {"principal": "500000.00", "principal.2": "1.00"},
-            "documents": [document(slot, PDF) for slot in SLOTS], **changes}
+            "documents": [filing_document(slot, PDF) for slot in SLOTS], **changes}
 
 
-class Platform(Consortium):
+class CourtPlatform(Consortium):
     """A test consortium that also runs the high court's filing platform, with two registered
     filers."""
 
@@ -151,9 +151,11 @@ class Platform(Consortium):
         super().__init__(suite)
         self.place = self.chain / "court-high"
         self.court_port = self.base_port + 5
-        self.keys = [Key(self.folder / f"{name}.pem", name) for name in ("ccb.sd", "other.sd")]
+        self.keys = [SigningKey(self.folder / f"{name}.pem", name)
+                     for name in ("ccb.sd", "other.sd")]
         with open(self.place / "platform.yaml", "a", encoding="utf-8") as config:
-            for key in self.keys:  # appended to the list after the bank's own key
+            # The file ends with the list of filers, so these keys follow the bank's own key.
+            for key in self.keys:
                 config.write(f"  - key: {key.vkey}\n    call_back: \"{call_back}\"\n")
 
     def start(self, name, environment=None):
@@ -161,18 +163,18 @@ class Platform(Consortium):
             return super().start(name, environment)
         return self.start_program(name, "court", self.place / "platform.yaml")
 
-    def filer(self, which=0):
-        return Filer(self.court_port, self.keys[which])
+    def filing_client(self, key_index=0):
+        return FilingClient(self.court_port, self.keys[key_index])
 
-    def open_court(self):
+    def start_platform(self):
         """Starts the platform, waits until its clock is trusted, and returns a filer."""
         self.start("court")
         end = time.monotonic() + START_S
         while True:
             try:
-                filer = self.filer()
+                filer = self.filing_client()
                 filer.put(PDF)
-                if filer.check(suit("X"))[0] != 503:
+                if filer.check(build_filing("X"))[0] != 503:
                     return filer
             except OSError:
                 pass
@@ -181,17 +183,17 @@ class Platform(Consortium):
             time.sleep(0.05)
 
 
-def upload_status(filer: Filer, status: dict[str, Any]) -> None:
+def upload_status_as_file(filer: FilingClient, status: dict[str, Any]) -> None:
     filer.put(json.dumps(status, ensure_ascii=False).encode())
 
 
-def item(number, file, certificate=None):
+def evidence_item(number, file, certificate=None):
     """Builds a filing's entry for one item of evidence."""
     return {"number": number, "name": "借款合同", "source": "信贷系统", "proves": "借款关系",
             "sm3": sm3(file), **({"certificate": sm3(certificate)} if certificate else {})}
 
 
-def record(chain):
+def record_contract(chain):
     """Records a contract, and returns its (certificate, original)."""
     folder, _ = chain.batch(loans=1)
     chain.submit(folder)

@@ -8,22 +8,22 @@ from datetime import datetime, timedelta, timezone
 
 from support.consortium import PROGRAM, free_ports
 from support.court.court_client import COURT, PDF, ROOT
-from support.loans.fixtures import write_portfolio
+from support.loans.generated_loans import write_loan_portfolio
 
 PASSWORD = "correct horse battery\n"
 STAFF = {"clerk": (COURT, "clerk"), "judge": (COURT, "judge"), "other": ("鲁9903", "clerk")}
 RULING = PDF + b"% ruling\n"
 
 
-class Desk:
+class CourtCommands:
     """The courts' staff, who run `guzheng court` commands against a test platform."""
 
     def __init__(self, chain, own=COURT):
         self.chain = chain
         for name, (court, role) in STAFF.items():
-            self.add(name, own if court == COURT else court, role)
+            self.add_account(name, own if court == COURT else court, role)
 
-    def add(self, name, court, role):
+    def add_account(self, name, court, role):
         self.run("account", "add", "--config", self.chain.place / "platform.yaml", "--name", name,
                  "--person", name, "--branch", court, "--role", role, "--by", "test")
 
@@ -39,15 +39,16 @@ class Desk:
         return json.loads(out) if status == 0 else status
 
 
-class CaseSystem:
-    """The sandbox's case system. Its clock is six days behind, so a case's first steps are in the
-    past and its fee, due in seven days, is not late. The response for the first case is dropped."""
+class SandboxCaseSystem:
+    """Runs the simulated case management system of sandbox/. Its clock is six days behind, so a
+    case's first steps lie in the past, and the court fee, due after seven days, is not yet late.
+    The system drops its response to the first case that is sent to it."""
 
     def __init__(self, chain, layout):
         self.port = chain.base_port + 6
         folder = chain.folder / "portfolio"
-        write_portfolio(folder, 2, "--end", "2026-12-20", "--start", "2026-06-01", "--fresh", "0",
-                        "--originals", "none")
+        write_loan_portfolio(folder, 2, "--end", "2026-12-20", "--start", "2026-06-01", "--fresh",
+                             "0", "--originals", "none")
         behaviour = folder / "behaviour.json"
         behaviour.write_text(json.dumps({
             "settings": {"court_step_s": 1, "fate": "served_late"},
@@ -67,13 +68,13 @@ class CaseSystem:
                          f"case_system: {ROOT}/data/court/case-system-{version}.json\n"
                          "case_system_key: case.key\n")
 
-    def truth(self):
+    def stored_cases(self):
         """Returns the cases as the simulated case system really holds them."""
         with urllib.request.urlopen(f"http://127.0.0.1:{self.port}/_truth") as answer:
             return json.load(answer)["cases"]
 
 
-def join_court(chain, desk):
+def connect_bank_to_platform(chain, desk):
     """Connects the bank to the platform, and returns the port of the court's pages."""
     port = free_ports(1)
     with open(chain.place / "platform.yaml", "a", encoding="utf-8") as config:
@@ -94,5 +95,5 @@ def configure_case_system(chain, **settings):
                                                            encoding="utf-8")
 
 
-def status(filer, reference):
+def filing_status(filer, reference):
     return filer.get(f"/v1/filings/{reference}")[2]

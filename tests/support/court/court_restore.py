@@ -6,12 +6,12 @@ from collections.abc import Callable
 from typing import Any
 
 from support.consortium import run
-from support.court.court_client import Filer, Platform
-from support.court.court_commands import PASSWORD, Desk
+from support.court.court_client import CourtPlatform, FilingClient
+from support.court.court_commands import PASSWORD, CourtCommands
 from support.page_client import PageClient
 
 
-class Pages(PageClient):
+class CourtPageClient(PageClient):
     """A signed-in client of the courts' page API."""
     ask = PageClient.call
 
@@ -20,15 +20,16 @@ class Pages(PageClient):
         self.start_session(user=user, password=PASSWORD.strip())
 
 
-def restore_older_copy(chain: Platform, between: Callable[[Filer], None]) -> Filer:
-    """Backs up the courts' platform, calls `between`, and restores the backup, so that the changes
-    made by `between` are lost."""
+def restore_older_backup(chain: CourtPlatform,
+                         after_backup: Callable[[FilingClient], None]) -> FilingClient:
+    """Backs up the courts' platform, calls `after_backup`, and restores the backup, so that the
+    changes made by `after_backup` are lost."""
     chain.stop("court")
     copy = chain.folder / "copy"
     shutil.copytree(chain.place / "platform", copy)
     chain.databases["court"].save()
-    filer = chain.open_court()
-    between(filer)
+    filer = chain.start_platform()
+    after_backup(filer)
     newest = max(f["version"] for f in filer.get("/v1/filings")[2]["filings"])
     chain.stop("court")
     shutil.rmtree(chain.place / "platform")
@@ -37,14 +38,14 @@ def restore_older_copy(chain: Platform, between: Callable[[Filer], None]) -> Fil
     # Filing versions are timestamps in seconds, and quick changes push them ahead of the clock.
     # Wait for the clock to catch up, as it would during a real restore.
     time.sleep(max(0, newest + 1 - time.time()))
-    return chain.open_court()
+    return chain.start_platform()
 
 
-def run_import(chain: Platform, *options: str) -> Any:
+def run_court_import(chain: CourtPlatform, *options: str) -> Any:
     done = run("import", "--socket", chain.place / "court.sock", "--json", *options)
     return done.returncode, json.loads(done.stdout) if done.stdout else done.stderr
 
 
-def list_warning(chain: Platform, desk: Desk) -> str:
+def court_list_warning(chain: CourtPlatform, desk: CourtCommands) -> str:
     """Returns the warning that `guzheng court list` prints for a clerk."""
     return str(desk.run("list", "--user", "clerk", "--socket", chain.place / "court.sock")[2])

@@ -20,10 +20,11 @@ from itertools import pairwise
 
 from support.consortium import free_ports
 from support.court.court_client import (
-    COURT, PDF, ROOT, Filer, Key, Platform, item, party, sm3, suit)
-from support.court.court_commands import Desk, status
-from support.court.court_restore import Pages
-from support.party import PartyPage
+    COURT, PDF, ROOT, CourtPlatform, FilingClient, SigningKey, build_filing, evidence_item,
+    filing_party, sm3)
+from support.court.court_commands import CourtCommands, filing_status
+from support.court.court_restore import CourtPageClient
+from support.defendant_portal import DefendantPortal
 from support.waiting import until
 
 BEIJING = timezone(timedelta(hours=8))
@@ -36,7 +37,7 @@ TALLY_DAYS = ["07-02", "07-09", "07-17", "07-24", "07-31", "08-07", "08-17", "08
 CONTRACT_PDF, SHEET_PDF = PDF + b"%contract", PDF + b"%calculation"
 
 
-def b64(content):
+def base64url(content):
     return base64.urlsafe_b64encode(content).decode().rstrip("=")
 
 
@@ -44,19 +45,19 @@ def sha256(content):
     return hashlib.sha256(content).digest()
 
 
-class Calendar:
+class FakeClock:
     """Fakes the clock of all programs started from now on, beginning at 09:00 of a given day in
     2026."""
 
     def __init__(self, folder, day):
         self.file = folder / "calendar"
-        self.go_to(day)
+        self.set_day(day)
         os.environ.update(LD_PRELOAD="/usr/$LIB/faketime/libfaketimeMT.so.1",
                           FAKETIME_TIMESTAMP_FILE=str(self.file), FAKETIME_NO_CACHE="1",
                           FAKETIME_DONT_FAKE_MONOTONIC="1", FAKETIME_FORCE_MONOTONIC_FIX="0",
                           NO_FAKE_STAT="1", ASAN_OPTIONS="verify_asan_link_order=0")
 
-    def go_to(self, day):
+    def set_day(self, day):
         self.ahead_s = int(datetime.fromisoformat(f"2026-{day}T09:00+08:00").timestamp()
                            - time.time())
         self.file.with_suffix(".new").write_text(f"{self.ahead_s:+}\n")
@@ -66,7 +67,7 @@ class Calendar:
         return datetime.fromtimestamp(time.time() + self.ahead_s, BEIJING)
 
 
-class DatedFiler(Filer):
+class FakeClockFilingClient(FilingClient):
     def __init__(self, port, key, calendar):
         super().__init__(port, key)
         self.calendar = calendar
@@ -80,7 +81,7 @@ def varint(n):
     return bytes([n & 0x7F | 0x80]) + varint(n >> 7) if n > 0x7F else bytes([n])
 
 
-def field(number, value):
+def protobuf_field(number, value):
     """Encodes one field of a Protocol Buffers message."""
     if isinstance(value, int):
         return varint(number << 3) + varint(value)
@@ -88,22 +89,23 @@ def field(number, value):
 
 
 @dataclass
-class Entry:
+class EvidenceEntry:
     id: str
     kind: str
     matter: str
     seq: int
     wire: bytes
     disclosures: dict
-    corrects: "Entry | None"
-    index: int = -1  # in the log, once it is published
+    corrects: "EvidenceEntry | None"
+    # The entry's position in the evidence log, or -1 until the entry is published.
+    index: int = -1
 
     @property
     def fingerprint(self):
         return sha256(self.wire)
 
 
-class Log:
+class EvidenceLogWriter:
     """Submits entries straight to the evidence log, signed with the bank's Ed25519 submission
     key."""
 
@@ -112,7 +114,7 @@ class Log:
         row = next(o for o in genesis["organisations"] if o["name"] == BANK)
         path = chain.chain / "bank/submission.pem"
         path.with_suffix(".pem.vkey").write_text(row["submission"], "utf-8")
-        self.key, self.origin = Key(path, BANK), genesis["origin"]
+        self.key, self.origin = SigningKey(path, BANK), genesis["origin"]
         self.url = f"http://127.0.0.1:{chain.base_port}"
         self.calendar, self.waiting, self.proofs = calendar, [], {}
 
@@ -127,13 +129,13 @@ class Log:
 
     def submit(self, entries):
         seq = json.loads(self.ask(f"/submission/{BANK}/999999999")[1])["expected"]
-        items = [field(1, e.fingerprint) + (field(2, e.corrects.index) if e.corrects else b"")
-                 for e in entries]
-        body = (field(1, BANK.encode())
-                + field(2, bytes.fromhex(self.key.keyid.split("+")[1])) + field(3, seq)
-                + b"".join(field(4, one) for one in items))
+        items = [protobuf_field(1, e.fingerprint)
+                 + (protobuf_field(2, e.corrects.index) if e.corrects else b"") for e in entries]
+        body = (protobuf_field(1, BANK.encode())
+                + protobuf_field(2, bytes.fromhex(self.key.keyid.split("+")[1]))
+                + protobuf_field(3, seq) + b"".join(protobuf_field(4, one) for one in items))
         signature = self.key.sign(f"guzheng/submission/v1\n{self.origin}\n".encode() + body)
-        return self.ask("/submission", field(1, body) + field(2, signature))
+        return self.ask("/submission", protobuf_field(1, body) + protobuf_field(2, signature))
 
     def publish(self):
         """Puts the waiting entries on the log, and waits until the courts have cosigned them."""
@@ -144,7 +146,7 @@ class Log:
                 entry.index = index
             until(lambda last=entries[-1]: self.ask(f"/checkpoint?covers={last.index}")[0] == 200)
 
-    def proof(self, index, checkpoint):
+    def inclusion_proof(self, index, checkpoint):
         note = self.ask(checkpoint)[1].decode()
         path = self.ask(f"/proof/inclusion?index={index}&size={note.splitlines()[1]}")[1].decode()
         return f"c2sp.org/tlog-proof@v1\nindex {index}\n{path}\n{note}"
@@ -154,53 +156,56 @@ class Log:
         `is_redated`, it has the newest checkpoint instead of the first one that covers the
         entry."""
         if entry.index not in self.proofs:
-            self.proofs[entry.index] = self.proof(entry.index, f"/checkpoint?covers={entry.index}")
-        proof = self.proof(entry.index, "/checkpoint") if is_redated else self.proofs[entry.index]
+            self.proofs[entry.index] = self.inclusion_proof(entry.index,
+                                                            f"/checkpoint?covers={entry.index}")
+        proof = self.inclusion_proof(entry.index,
+                                     "/checkpoint") if is_redated else self.proofs[entry.index]
         shown = [d for name, d in entry.disclosures.items() if names is None or name in names]
         return json.dumps({"type": "guzheng/certificate/v1", "suite": "intl",
-                           "entry": b64(entry.wire), "disclosures": shown, "proof": proof,
+                           "entry": base64url(entry.wire), "disclosures": shown, "proof": proof,
                            "timestamps": []}).encode()
 
-    def files(self, entries):
+    def certificate_files(self, entries):
         """Returns {file name: certificate} for these entries, as an honest bank would deliver them
         to the court."""
         return {f"{e.matter}-{e.seq}.gzcert": self.certificate(
             e, None if e.kind in COUNTED | {TALLY, CORRECTION} else ()) for e in entries}
 
 
-class Matter:
+class LoanEntryChain:
     """One loan's chain of evidence entries. They are submitted when the log next publishes."""
 
     def __init__(self, log, contract_no):
         self.log, self.contract_no = log, contract_no
-        self.handle, self.entries = b64(secrets.token_bytes(16)), []
+        self.handle, self.entries = base64url(secrets.token_bytes(16)), []
 
     def add(self, kind, fields=(), corrects=None):
         now = self.log.calendar.now()
         values = {"contract_no": self.contract_no, "occurred_at": now.isoformat(timespec="seconds"),
                   **dict(fields)}
-        disclosures = {name: b64(json.dumps([b64(secrets.token_bytes(16)), name, value],
-                                            ensure_ascii=False).encode())
+        disclosures = {name: base64url(json.dumps([base64url(secrets.token_bytes(16)), name, value],
+                                                  ensure_ascii=False).encode())
                        for name, value in values.items()}
         random = str(uuid.uuid4())
         entry = {"v": 1, "id": f"{random[:14]}7{random[15:]}", "org": BANK,
                  "kind": kind, "matter": self.handle, "seq": len(self.entries) + 1,
                  "recorded_at": now.isoformat(timespec="milliseconds"), "_sd_alg": "sha-256",
-                 "_sd": sorted(b64(sha256(d.encode())) for d in disclosures.values())}
+                 "_sd": sorted(base64url(sha256(d.encode())) for d in disclosures.values())}
         if self.entries:
-            entry["prev"] = b64(self.entries[-1].fingerprint)
+            entry["prev"] = base64url(self.entries[-1].fingerprint)
         if corrects:
             entry["supersedes"] = corrects.id
-        self.entries.append(Entry(entry["id"], kind, self.handle, entry["seq"],
-                                  json.dumps(entry).encode(), disclosures, corrects))
+        self.entries.append(EvidenceEntry(entry["id"], kind, self.handle, entry["seq"],
+                                          json.dumps(entry).encode(), disclosures, corrects))
         self.log.waiting.append(self.entries[-1])
         return self.entries[-1]
 
-    def tally(self, *joined):
-        lines = [f"{m.handle} {len(m.entries)} {m.entries[-1].fingerprint.hex()}" for m in joined]
-        return self.add(TALLY, {"matters": "\n".join(lines)} if joined else {})
+    def add_chain_end_marker(self, *related_loans):
+        lines = [f"{m.handle} {len(m.entries)} {m.entries[-1].fingerprint.hex()}"
+                 for m in related_loans]
+        return self.add(TALLY, {"matters": "\n".join(lines)} if related_loans else {})
 
-    def repay(self, principal, interest="0.00", penalty="0.00", **more):
+    def add_repayment(self, principal, interest="0.00", penalty="0.00", **more):
         return self.add("loan.repayment", {
             "note_no": f"JJ-{self.contract_no}", "principal": principal, "interest": interest,
             "penalty": penalty, "transaction_no": secrets.token_hex(8), **more})
@@ -208,12 +213,12 @@ class Matter:
     def fork(self, after):
         """Returns a copy of this loan's chain with only its first `after` entries, so that a test
         can continue the chain as if the later entries did not exist."""
-        other = Matter(self.log, self.contract_no)
+        other = LoanEntryChain(self.log, self.contract_no)
         other.handle, other.entries = self.handle, self.entries[:after]
         return other
 
 
-def original(name, content):
+def original_file_metadata(name, content):
     return {"name": name, "media_type": "application/pdf", "size": len(content),
             "sm3": sm3(content), "sha256": sha256(content).hex()}
 
@@ -221,14 +226,14 @@ def original(name, content):
 def example_loan(log, contract_no):
     """Builds the example loan with its 20 entries before the default. Interest is paid monthly, and
     for the last time on 2026-03-21."""
-    loan, note = Matter(log, contract_no), {"note_no": f"JJ-{contract_no}"}
+    loan, note = LoanEntryChain(log, contract_no), {"note_no": f"JJ-{contract_no}"}
     lent = {"occurred_at": "2026-01-21T10:00:00+08:00"}
     terms = {**lent, "amount": "300000.00", "rate": "4.35", "term.end": "2026-07-01",
              "repayment_method": "按月付息，到期还本"}
     loan.add("loan.contract", {**terms, "term.start": "2026-01-21", "penalty_rate": "6.525",
                                "day_base": "360", "compound_rule": "计收", "rest_days": "不顺延",
                                "borrower.name": "宋海涛", "borrower.id_number": BORROWER,
-                               "file/1": original("合同.pdf", CONTRACT_PDF)})
+                               "file/1": original_file_metadata("合同.pdf", CONTRACT_PDF)})
     loan.add("loan.party", {**lent, "name": "宋海涛", "role": "借款人", "id_number": BORROWER})
     loan.add("loan.drawdown", {**terms, **note})
     days = [*(date(2026, month, 21) for month in range(1, 7)), date(2026, 7, 1)]
@@ -238,13 +243,13 @@ def example_loan(log, contract_no):
             **lent, **note, "instalment": str(n), "due_date": str(due), "interest": interest[n - 1],
             "principal": "300000.00" if due == days[-1] else "0.00"})
     for n in (1, 2):
-        loan.repay("0.00", interest[n - 1], occurred_at=f"{days[n]}T08:00:00+08:00")
+        loan.add_repayment("0.00", interest[n - 1], occurred_at=f"{days[n]}T08:00:00+08:00")
     while len(loan.entries) < 20:
         loan.add("identity.check" if len(loan.entries) < 19 else "party.sealed", lent)
     return loan
 
 
-def complaint(loan, **changes):
+def complaint_elements(loan, **changes):
     """The elements of a complaint about the example loan, from which a judgment can be drafted."""
     return {"borrower": "宋海涛", "contract_number": loan.contract_no, "lent_amount": "300000.00",
             "principal": "300000.00", "interest": "8778.04", "term_interest": "3697.50",
@@ -253,7 +258,7 @@ def complaint(loan, **changes):
             "overdue_from": "2026-07-02", "term_until": "2026-07-01", **changes}
 
 
-def zipped(files, method=zipfile.ZIP_DEFLATED):
+def make_zip(files, method=zipfile.ZIP_DEFLATED):
     packed = io.BytesIO()
     with zipfile.ZipFile(packed, "w", method) as archive:
         for name, content in files.items():
@@ -261,68 +266,69 @@ def zipped(files, method=zipfile.ZIP_DEFLATED):
     return packed.getvalue()
 
 
-class DishonestBank(Platform):
+class DishonestBank(CourtPlatform):
     """Runs the evidence log, three witnesses and a court platform that registers every suit at
     once, for tests in which the bank hides or replaces records."""
 
     def __init__(self, day="07-01"):
         super().__init__("intl")
-        self.calendar = Calendar(self.folder, day)
-        self.page, self.desk_port, self.staff = PartyPage(self), free_ports(1), {}
+        self.calendar = FakeClock(self.folder, day)
+        self.page, self.desk_port, self.staff = DefendantPortal(self), free_ports(1), {}
         rules = json.loads((ROOT / "data/court/policy-1.json").read_bytes())
         (self.place / "rules").mkdir()
         (self.place / "rules/1.json").write_text(json.dumps({**rules, "sandbox": True}), "utf-8")
         with open(self.place / "platform.yaml", "a", encoding="utf-8") as config:
             config.write(f"policies: rules\npages_port: {self.desk_port}\n")
 
-    def start_log(self):
+    def start_evidence_log(self):
         self.start_all()
-        self.writer = Log(self, self.calendar)
+        self.writer = EvidenceLogWriter(self, self.calendar)
         return self.writer
 
     def start_court(self):
         """Starts the courts' platform and adds the accounts `clerk`, `judge`, `auditor` and
         `stranger` (a judge of another court)."""
-        self.plaintiff = self.open_court()
-        self.commands = Desk(self)
-        self.commands.add("stranger", "鲁9903", "judge")
-        self.commands.add("auditor", "平台", "auditor")
+        self.plaintiff = self.start_platform()
+        self.commands = CourtCommands(self)
+        self.commands.add_account("stranger", "鲁9903", "judge")
+        self.commands.add_account("auditor", "平台", "auditor")
 
-    def filer(self, which=0):
-        return DatedFiler(self.court_port, self.keys[which], self.calendar)
+    def filing_client(self, key_index=0):
+        return FakeClockFilingClient(self.court_port, self.keys[key_index], self.calendar)
 
-    def go_to(self, day):
+    def advance_to_day(self, day):
         """Publishes the pending entries and moves the clock to `day`. Staff then sign in again."""
         self.writer.publish()
-        self.calendar.go_to(day)
+        self.calendar.set_day(day)
         self.page.ahead_s, self.staff = self.calendar.ahead_s, {}
 
-    def live_through_default(self, loans, repaying):
+    def simulate_default_period(self, loans, repaying_loans):
         """Simulates the loans' default until 1 October, with 15 more entries for each: 13 tallies
         (records that mark the end of the loan's chain), a demand letter on 10 July, and one entry
-        on 10 August. That entry, number 28, repays 50,000.00 for the loans in `repaying`, and is a
-        note for the others."""
+        on 10 August. That entry, number 28, repays 50,000.00 for the loans in `repaying_loans`, and
+        is a note for the others."""
         for day in sorted([*TALLY_DAYS, "07-10", "08-10"]):
-            self.go_to(day)
+            self.advance_to_day(day)
             for loan in loans:
                 if day == "07-10":
                     loan.add("loan.notice", {"notice_kind": "催收函", "delivery": "已签收"})
                 elif day != "08-10":
-                    loan.tally()
-                elif loan in repaying:
-                    loan.repay("44084.30", "3697.50", "2175.00", compound="43.20")
+                    loan.add_chain_end_marker()
+                elif loan in repaying_loans:
+                    loan.add_repayment("44084.30", "3697.50", "2175.00", compound="43.20")
                 else:
                     loan.add("evidence.note")
-        self.go_to("10-01")
+        self.advance_to_day("10-01")
 
-    def sue(self, reference, loan, **changes):
-        """Files a suit for 308,778.04, citing the records that affect the claim up to the demand
-        letter of 10 July. The calculation sheet is recorded in a chain of its own, so that it takes
-        none of the loan's sequence numbers."""
+    def file_suit(self, reference, loan, **changes):
+        """Files a suit for 308,778.04 yuan. It cites the loan's records that affect the claim, up
+        to the demand letter of 10 July. The interest calculation sheet is recorded in a separate
+        chain of entries, so that the loan's own sequence numbers do not change."""
         cited = [e for e in loan.entries[:23] if e.kind in COUNTED]
-        sheet = Matter(self.writer, loan.contract_no).add("case.exhibit", {
+        sheet = LoanEntryChain(self.writer, loan.contract_no).add("case.exhibit", {
             "title": "利息计算表", "records": "、".join(e.id for e in cited),
-            "records_n": str(len(cited)), "file/1": original("计算表.pdf", SHEET_PDF)})
+            "records_n": str(len(cited)),
+            "file/1": original_file_metadata("计算表.pdf", SHEET_PDF)})
         self.writer.publish()
         certificates = [self.writer.certificate(e) for e in (sheet, *cited)]
         for content in (CONTRACT_PDF, SHEET_PDF, *certificates):
@@ -332,53 +338,53 @@ class DishonestBank(Platform):
             "principal": "300000.00", "interest": "8778.04", "term_interest": "3697.50",
             "penalty_interest": "5002.50", "compound_interest": "78.04", "annual_rate": "4.35",
             "penalty_rate": "6.525", "interest_until": "2026-09-30", "overdue_from": "2026-07-02"}
-        line = suit(reference, **{
+        filing = build_filing(reference, **{
             "batch": "sandbox:accept", "amount": "308778.04", "elements": elements,
             "subject": [f"JJ-{loan.contract_no}"], "court": COURT,
-            "participants": [party("plaintiff", "91379999MA00000016", name="示例银行"),
-                             party("defendant", BORROWER, name="宋海涛", type="person")],
-            "evidence": [item(1, CONTRACT_PDF, certificates[1]),
-                         {**item(2, SHEET_PDF, certificates[0]), "name": "利息计算表",
+            "participants": [filing_party("plaintiff", "91379999MA00000016", name="示例银行"),
+                             filing_party("defendant", BORROWER, name="宋海涛", type="person")],
+            "evidence": [evidence_item(1, CONTRACT_PDF, certificates[1]),
+                         {**evidence_item(2, SHEET_PDF, certificates[0]), "name": "利息计算表",
                           "records": [sm3(c) for c in certificates[1:]]}], **changes})
-        filed = self.post(line)
+        filed = self.post_filing(filing)
         assert filed[0].get("status"), filed
 
     def case_number(self, reference):
-        return until(lambda: status(self.plaintiff, reference).get("case_number"))
+        return until(lambda: filing_status(self.plaintiff, reference).get("case_number"))
 
-    def post(self, line):
+    def post_filing(self, filing):
         """Posts one filing. Retries while the platform distrusts its clock after a jump in time."""
-        return until(lambda: self.plaintiff.post(line), lambda answer: answer[0] != 503)
+        return until(lambda: self.plaintiff.post(filing), lambda answer: answer[0] != 503)
 
-    def deliver(self, reference, content, filer=None):
+    def deliver_loan_records(self, reference, content, filer=None):
         """Delivers a loan's records to the court. `content` is a list of entries, {file name:
         bytes}, or a ZIP's bytes. Returns (status, response body)."""
         filer = filer or self.plaintiff
         if isinstance(content, list):
             self.writer.publish()
-            content = self.writer.files(content)
-        packed = zipped(content) if isinstance(content, dict) else content
+            content = self.writer.certificate_files(content)
+        packed = make_zip(content) if isinstance(content, dict) else content
         for at in range(0, len(packed), 2 ** 20):
             filer.put(packed[at:at + 2 ** 20], len(packed), at, sm3(packed))
         body = json.dumps({"about": reference, "sm3": sm3(packed)}).encode()
         code, _, answer = filer.ask("POST", "/v1/records", body, "application/json")
         return code, answer
 
-    def desk(self, user, path, body=None, scan=None):
+    def call_as_staff(self, user, path, body=None, scan=None):
         """Calls /api/PATH as a member of the court's staff."""
         if user not in self.staff:
-            self.staff[user] = Pages(self.desk_port, user)
+            self.staff[user] = CourtPageClient(self.desk_port, user)
         return self.staff[user].call("POST" if body else "GET", path, body,
                                      scan and {"paper/1": ("scan.pdf", scan)})
 
-    def enter_step(self, user, reference, code, scan=None, **members):
+    def add_docket_entry(self, user, reference, code, scan=None, **members):
         body = {"code": code, "on": str(self.calendar.now().date()), **members}
-        answer = self.desk(user, f"cases/{BANK}/{reference}/docket", body, scan)
+        answer = self.call_as_staff(user, f"cases/{BANK}/{reference}/docket", body, scan)
         assert answer[0] == 200, answer
 
-    def served_borrower(self, reference):
+    def serve_and_sign_in_borrower(self, reference):
         """Serves the complaint on the borrower, and signs the borrower in at the defendants'
         page."""
         number = self.case_number(reference)
-        self.enter_step("clerk", reference, "served", party=2)
-        return self.page.visitor(number, BORROWER)
+        self.add_docket_entry("clerk", reference, "served", party=2)
+        return self.page.sign_in_defendant(number, BORROWER)

@@ -17,7 +17,7 @@ CURVE = bytes.fromhex(
 SEQUENCE, OCTETS, BITS, INTEGER, UTF8, IA5, PRINTABLE = 0x30, 4, 3, 2, 12, 22, 19
 
 
-def der(tag, *parts):
+def der_encode(tag, *parts):
     content = b"".join(parts)
     size = len(content).to_bytes((len(content).bit_length() + 7) // 8 or 1, "big")
     head = bytes([len(content)]) if len(content) < 128 else bytes([0x80 | len(size)]) + size
@@ -28,7 +28,7 @@ def sm3(*parts):
     return hashlib.new("sm3", b"".join(parts)).digest()
 
 
-def signature(key, data, is_raw=False):
+def sm2_signature(key, data, is_raw=False):
     """Signs with SM2. With `is_raw`, r and s are concatenated, as some vendors do, instead of
     DER."""
     with tempfile.TemporaryDirectory() as name:
@@ -38,48 +38,54 @@ def signature(key, data, is_raw=False):
     if is_raw:
         r, s = made[4:4 + made[3]], made[6 + made[3]:]
         made = b"".join(number[-32:].rjust(32, b"\0") for number in (r, s))
-    return der(BITS, b"\0", made)
+    return der_encode(BITS, b"\0", made)
 
 
-def certificate(path):
-    return der(OCTETS, openssl("x509", "-in", path, "-outform", "DER"))
+def certificate_as_octet_string(path):
+    return der_encode(OCTETS, openssl("x509", "-in", path, "-outform", "DER"))
 
 
-class Seal:
+class ElectronicSeal:
     """A seal issued to `holder` by the seal maker `maker`. Both are (certificate, key)."""
 
     def __init__(self, holder, maker, *, is_old=False, years=("2020", "2040"), by_digest=False,
                  is_raw=False):
         self.holder, self.is_old, self.is_raw = holder, is_old, is_raw
         kind, cut = (0x17, 2) if is_old else (0x18, 0)  # UTCTime has a two-digit year
-        times = [der(kind, (year + "0101000000Z")[cut:].encode())
+        times = [der_encode(kind, (year + "0101000000Z")[cut:].encode())
                  for year in (years[0], years[0], years[1])]
-        mine = certificate(holder[0])
+        mine = certificate_as_octet_string(holder[0])
         if by_digest:
-            mine = der(SEQUENCE, der(PRINTABLE, b"SM3"),
-                       der(OCTETS, sm3(openssl("x509", "-in", holder[0], "-outform", "DER"))))
-        listed = b"" if is_old else der(INTEGER, b"\2" if by_digest else b"\1")
-        self.version = der(INTEGER, b"\1" if is_old else b"\4")
-        info = der(SEQUENCE, der(SEQUENCE, der(IA5, b"ES"), self.version, der(IA5, b"TEST")),
-                   der(IA5, b"seal-1"),
-                   der(SEQUENCE, der(INTEGER, b"\1"), der(UTF8, "合同专用章".encode()), listed,
-                       der(SEQUENCE, mine), *times),
-                   der(SEQUENCE, der(IA5, b"PNG"), der(OCTETS, b"a picture"), der(INTEGER, b"\1"),
-                       der(INTEGER, b"\1")))
-        by = certificate(maker[0]) + SM2_WITH_SM3
+            mine = der_encode(SEQUENCE, der_encode(PRINTABLE, b"SM3"),
+                              der_encode(OCTETS,
+                                         sm3(openssl("x509", "-in", holder[0], "-outform", "DER"))))
+        listed = b"" if is_old else der_encode(INTEGER, b"\2" if by_digest else b"\1")
+        self.version = der_encode(INTEGER, b"\1" if is_old else b"\4")
+        info = der_encode(
+            SEQUENCE,
+            der_encode(SEQUENCE, der_encode(IA5, b"ES"), self.version, der_encode(IA5, b"TEST")),
+            der_encode(IA5, b"seal-1"), der_encode(SEQUENCE, der_encode(INTEGER, b"\1"),
+                                                   der_encode(UTF8, "合同专用章".encode()), listed,
+                                                   der_encode(SEQUENCE, mine), *times),
+            der_encode(SEQUENCE, der_encode(IA5, b"PNG"), der_encode(OCTETS, b"a picture"),
+                       der_encode(INTEGER, b"\1"), der_encode(INTEGER, b"\1")))
+        by = certificate_as_octet_string(maker[0]) + SM2_WITH_SM3
         # In GM/T 0031 the maker's signature also covers its certificate and the algorithm.
-        by += signature(maker[1], der(SEQUENCE, info, by) if is_old else info, is_raw)
-        self.der = der(SEQUENCE, info, der(SEQUENCE, by) if is_old else by)
+        by += sm2_signature(maker[1], der_encode(SEQUENCE, info, by) if is_old else info, is_raw)
+        self.der = der_encode(SEQUENCE, info, der_encode(SEQUENCE, by) if is_old else by)
 
-    def put(self, data, by=None, with_identity=False):
-        """Applies the seal to `data`. `by` signs instead of the seal's holder, if given."""
+    def sign(self, data, by=None, with_identity=False):
+        """Returns the seal's signature over `data`. If `by` is given, that (certificate, key) signs
+        instead of the seal's holder."""
         person, key = by or self.holder
         text = openssl("pkey", "-in", key, "-pubout", "-outform", "DER")
         identity = [sm3(CURVE, text[-64:])] if with_identity else []
         now = time.strftime("%Y%m%d%H%M%SZ", time.gmtime()).encode()
-        when = der(BITS, b"\0", der(0x17, now[2:])) if self.is_old else der(0x18, now)
-        signer = certificate(person) + SM2_WITH_SM3
-        body = der(SEQUENCE, self.version, self.der, when, der(BITS, b"\0", sm3(*identity, data)),
-                   der(IA5, b"/1"), signer if self.is_old else b"")
-        return der(SEQUENCE, body, b"" if self.is_old else signer,
-                   signature(key, body, self.is_raw))
+        when = der_encode(BITS, b"\0",
+                          der_encode(0x17, now[2:])) if self.is_old else der_encode(0x18, now)
+        signer = certificate_as_octet_string(person) + SM2_WITH_SM3
+        body = der_encode(SEQUENCE, self.version, self.der, when,
+                          der_encode(BITS, b"\0", sm3(*identity, data)),
+                          der_encode(IA5, b"/1"), signer if self.is_old else b"")
+        return der_encode(SEQUENCE, body, b"" if self.is_old else signer,
+                          sm2_signature(key, body, self.is_raw))

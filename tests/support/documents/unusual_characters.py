@@ -13,7 +13,7 @@ TABLE = [*((one, r"\n") for one in LINE_ENDS), *((one, r"[^\S\n]+") for one in B
 SAMPLES = [f"a{i}x{typed}y{i}z" for i, (typed, _) in enumerate(TABLE)]
 
 
-def misprinted(text):
+def misprinted_characters(text):
     """Returns the unusual test characters that a document's text shows wrongly. The document must
     have been made with all the sample texts."""
     return [ascii(typed) for i, (typed, printed) in enumerate(TABLE)

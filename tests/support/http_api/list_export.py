@@ -1,15 +1,15 @@
-"""Sends a list to be saved for Excel, as web/src/common/list-output.ts does."""
+"""Asks the server to export a list as an Excel file, as web/src/common/list-output.ts does."""
 import json
 from typing import Any
 
-from support.page_client import Answer, PageClient
+from support.page_client import HttpResponse, PageClient
 
 
-def list_body(types: list[str], rows: list[Any], **changed: Any) -> bytes:
+def list_export_body(column_types: list[str], rows: list[Any], **changed: Any) -> bytes:
     head = {"name": "测试清单", "title": "=标题", "count": len(rows),
-            "columns": [{"name": kind, "type": kind} for kind in types], **changed}
+            "columns": [{"name": kind, "type": kind} for kind in column_types], **changed}
     return "".join(json.dumps(line, ensure_ascii=False) + "\n" for line in (head, *rows)).encode()
 
 
-def save_list(who: PageClient, body: bytes) -> Answer:
-    return who.exchange("POST", "lists/file", body, "application/x-ndjson")
+def export_list_to_excel(client: PageClient, body: bytes) -> HttpResponse:
+    return client.send_request("POST", "lists/file", body, "application/x-ndjson")

@@ -13,7 +13,7 @@ NAME = re.compile(r"(\w+) ([^:(]+)(?::([\w.-]+))?(?:\((\w+)\))?")
 
 
 @dataclass
-class Act:
+class Permission:
     act: str
     reach: str
     refusal: str
@@ -23,7 +23,7 @@ class Act:
 
 
 @dataclass
-class Budget:
+class RateLimit:
     name: str
     period_s: int
     requests: int
@@ -40,21 +40,22 @@ class Budget:
 class Route:
     door: str
     name: str
-    act: Act
+    act: Permission
     asks: str
     method: str
     path: str
-    word: str | None  # the required value of the body's `act`
-    member: str | None  # a field that the body must have
-    budget: Budget | None
+    body_act: str | None  # the required value of the body's `act`
+    required_field: str | None  # a field that the body must have
+    budget: RateLimit | None
 
 
-def read() -> tuple[dict[str, Act], list[Route], dict[str, Budget], dict[str, str]]:
+def read_route_table() -> tuple[dict[str, Permission], list[Route], dict[str, RateLimit],
+                                dict[str, str]]:
     """Returns the program's permissions, routes, request budgets and audit log labels."""
     printed = subprocess.run([PRINTER], capture_output=True, text=True, check=True).stdout
     rows = [json.loads(line) for line in printed.splitlines()]
-    acts = {row["act"]: Act(**row) for row in rows if "reach" in row}
-    budgets = {row["name"]: Budget(**row) for row in rows if "period_s" in row}
+    acts = {row["act"]: Permission(**row) for row in rows if "reach" in row}
+    budgets = {row["name"]: RateLimit(**row) for row in rows if "period_s" in row}
     routes = []
     for row in (row for row in rows if "door" in row):
         parts = NAME.fullmatch(row["name"].replace("*}", "}"))
@@ -64,4 +65,4 @@ def read() -> tuple[dict[str, Act], list[Route], dict[str, Budget], dict[str, st
     return acts, routes, budgets, {row["key"]: row["label"] for row in rows if "key" in row}
 
 
-ACTS, ROUTES, BUDGETS, AUDIT_NAMES = read()
+ACTS, ROUTES, BUDGETS, AUDIT_NAMES = read_route_table()

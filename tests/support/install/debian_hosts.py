@@ -50,49 +50,49 @@ exec setpriv --bounding-set -sys_time,-sys_module,-sys_rawio,-sys_boot,-syslog,-
 ENVIRONMENT = ["PATH=/usr/sbin:/usr/bin", "LANG=C.UTF-8", "DEBIAN_FRONTEND=noninteractive"]
 
 
-def own_cgroup():
+def current_cgroup_path():
     """Returns this process's folder in the cgroup2 hierarchy, or None."""
     mounts = [line.split() for line in Path("/proc/mounts").read_text().splitlines()]
     top = next((m[1] for m in mounts if m[2] == "cgroup2" and "rw" in m[3].split(",")), None)
     return top and Path(top + Path("/proc/self/cgroup").read_text().split("0::")[1].strip())
 
 
-def unavailable_reason():
+def why_hosts_cannot_run():
     """Returns why simulated Debian hosts cannot run on this machine, or None if they can."""
     missing = [tool for tool in TOOLS if shutil.which(tool) is None]
     if os.geteuid() != 0 or missing:
         return f"hosts need root and {' '.join(missing or TOOLS)}"
-    if own_cgroup() is None or "overlay" not in Path("/proc/filesystems").read_text():
+    if current_cgroup_path() is None or "overlay" not in Path("/proc/filesystems").read_text():
         return "hosts need a writable cgroup2 and overlayfs"
     return None
 
 
-def find_mirror():
+def find_debian_mirror():
     """Returns the Debian mirror that this machine's apt uses."""
     return subprocess.check_output(["apt-get", "indextargets", "--format", "$(REPO_URI)",
                                     "Codename: bookworm", "Identifier: Packages"],
                                    text=True).split()[0]
 
 
-def make_image(place, depends):
+def build_debian_image(folder, depends):
     """Builds the image from the Debian mirror, unless it exists with the same dependencies."""
     wanted = f"systemd, nginx, curl, {depends}"
-    image, digest = place / "debian-image", hashlib.sha256(wanted.encode()).hexdigest()
-    filled = place / "debian-image.filled"
+    image, digest = folder / "debian-image", hashlib.sha256(wanted.encode()).hexdigest()
+    filled = folder / "debian-image.filled"
     if not (image / "etc/debian_version").exists() or (image / "debootstrap").exists():
         shutil.rmtree(image, ignore_errors=True)
         filled.unlink(missing_ok=True)
         call("unshare", "--mount", "--pid", "--fork", "debootstrap", "--variant=minbase",
-             "bookworm", image, find_mirror())
+             "bookworm", image, find_debian_mirror())
     if not filled.exists() or filled.read_text() != digest:
-        (image / "etc/apt/sources.list").write_text(f"deb {find_mirror()} bookworm main\n")
+        (image / "etc/apt/sources.list").write_text(f"deb {find_debian_mirror()} bookworm main\n")
         shutil.copy("/etc/resolv.conf", image / "etc")
         call("unshare", "--mount", "--pid", "--fork", "sh", "-c", FILL, "-", image, wanted)
         filled.write_text(digest)
     return image
 
 
-class Host:
+class DebianHost:
     def __init__(self, network, name, address, mounts, image):
         self.network, self.name, self.address = network, name, address
         self.mounts, self.image = mounts, image
@@ -109,13 +109,13 @@ class Host:
              "--mount", "--pid", "--net", "--uts", "--ipc", "--cgroup", "--fork", "--kill-child",
              "sh", "-ec", BOOT, "-", self.folder, self.image, self.name, self.network.names,
              *itertools.chain(*self.mounts.items())], stdin=subprocess.PIPE)
-        self.plug_in(self.keeper.pid)
+        self.connect_to_network(self.keeper.pid)
         self.keeper.stdin.close()
         self.pid = self.await_systemd()
         self.root = Path(f"/proc/{self.pid}/root")
         self.run("systemctl is-system-running --wait")
 
-    def plug_in(self, pid):
+    def connect_to_network(self, pid):
         """Connects the host to the network, with a fixed MAC address so that ARP caches stay
         valid."""
         until(lambda: os.readlink(f"/proc/{pid}/ns/net") != os.readlink("/proc/self/ns/net"))
@@ -130,7 +130,7 @@ class Host:
         end = time.monotonic() + BOOT_S
         while time.monotonic() < end and self.keeper.poll() is None:
             with contextlib.suppress(OSError, ValueError):
-                pid = self.first_process()
+                pid = self.init_process_id()
                 if (Path(f"/proc/{pid}/comm").read_text() == "systemd\n"
                         and Path(f"/proc/{pid}/root/run/systemd/private").exists()):
                     return pid
@@ -138,22 +138,22 @@ class Host:
         self.keeper.kill()
         raise OSError(f"systemd does not start on {self.name}")
 
-    def first_process(self):
+    def init_process_id(self):
         return int(subprocess.run(["ps", "-o", "pid=", "--ppid", str(self.keeper.pid)], text=True,
                                   capture_output=True, check=False).stdout)
 
-    def run(self, command, user="root", typed=""):
+    def run(self, command, user="root", stdin_text=""):
         """Runs a command in a login shell of `user`. Its stderr is merged into stdout."""
         return subprocess.run(
             ["nsenter", "--target", str(self.pid), "--all", "env", "-i", *ENVIRONMENT, "runuser",
              "-l", user, "-w", "LANG,DEBIAN_FRONTEND", "-s", "/bin/bash", "-c", command],
-            input=typed, text=True, errors="replace", stdout=subprocess.PIPE,
+            input=stdin_text, text=True, errors="replace", stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT, timeout=COMMAND_S, check=False)
 
     def path(self, inside):
         return self.root / inside.lstrip("/")
 
-    def unplug(self):
+    def disconnect_network(self):
         """Removes the host's network link, without closing or resetting its connections."""
         subprocess.run(["ip", "link", "delete", self.link], capture_output=True, check=False)
 
@@ -162,15 +162,15 @@ class Host:
         self.keeper.kill()
         self.keeper.wait()
         until(lambda: "populated 0" in (self.cgroup / "cgroup.events").read_text())
-        self.unplug()
+        self.disconnect_network()
 
-    def lose(self):
+    def destroy(self):
         """Powers the host off and deletes its disk."""
         self.power_off()
         shutil.rmtree(self.folder)
 
 
-class Network:
+class HostNetwork:
     """The hosts' network. The calling process moves into it, and gets the address .254."""
 
     def __init__(self, image, net, names):
@@ -179,10 +179,11 @@ class Network:
         self.image, self.hosts = image, []
         self.names = "127.0.0.1 localhost\n" + "".join(f"{a} {n}\n" for n, a in names.items())
         self.folder = Path(tempfile.mkdtemp(prefix="guzheng-hosts-"))
-        self.cgroup = own_cgroup() / self.folder.name
+        self.cgroup = current_cgroup_path() / self.folder.name
         self.cgroup.mkdir()
         call("ip", "link", "set", "lo", "up")
-        # A bridge without its own MAC address borrows a port's, and loses it when the port goes.
+        # The bridge gets a fixed MAC address. Otherwise it would use that of an attached host's
+        # link, and change its address when that host is removed.
         call("ip", "link", "add", "lan", "address", "02:00:00:00:00:fe", "type", "bridge")
         call("ip", "address", "add", f"{net}.254/24", "dev", "lan")
         call("ip", "link", "set", "lan", "up")
@@ -193,12 +194,12 @@ class Network:
     def __exit__(self, *about):
         for host in self.hosts:
             if host.keeper.poll() is None:
-                host.lose()
+                host.destroy()
         for folder, _, _ in os.walk(self.cgroup, topdown=False):
             os.rmdir(folder)
         shutil.rmtree(self.folder)
 
     def add(self, name, address, mounts=None, image=None):
         """Boots a host. `mounts` maps its paths to local folders that stand in for remote disks."""
-        self.hosts.append(Host(self, name, address, mounts or {}, image or self.image))
+        self.hosts.append(DebianHost(self, name, address, mounts or {}, image or self.image))
         return self.hosts[-1]

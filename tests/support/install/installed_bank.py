@@ -35,20 +35,20 @@ service guzheng status
 """
 
 
-def start_as_unit(root, name):
+def service_start_command(root, name):
     """Returns a shell command that starts a service with its systemd unit's user, umask and
     writable paths."""
     unit = (root.path / f"usr/lib/systemd/system/guzheng-{name}.service").read_text()
-    said = {key: " ".join(re.findall(rf"^{key}=(.*)$", unit, re.M))
-            for key in ("ReadWritePaths", "UMask", "User", "ExecStart")}
+    settings = {key: " ".join(re.findall(rf"^{key}=(.*)$", unit, re.M))
+                for key in ("ReadWritePaths", "UMask", "User", "ExecStart")}
     return f"""unshare --mount --propagation unchanged sh -ec '
-for path in {said["ReadWritePaths"]}; do
+for path in {settings["ReadWritePaths"]}; do
     [ "$path" != "${{path#-}}" ] && [ ! -e "${{path#-}}" ] || mount --bind ${{path#-}} ${{path#-}}
 done
 for path in /etc /run /srv /var; do mount --rbind $path $path; mount -o remount,bind,ro $path; done
-umask {said["UMask"]}
-exec setpriv --reuid {said["User"]} --regid {said["User"]} --init-groups --reset-env \\
-    {said["ExecStart"]}' &
+umask {settings["UMask"]}
+exec setpriv --reuid {settings["User"]} --regid {settings["User"]} --init-groups --reset-env \\
+    {settings["ExecStart"]}' &
 """
 
 
@@ -66,7 +66,7 @@ def check_installed_bank(check, root):
                     "1", root.path / "tmp/batch"], check=True, capture_output=True)
     for path in (root.path / "tmp/batch", *(root.path / "tmp/batch").rglob("*")):
         shutil.chown(path, root.home.stat().st_uid)
-    units = "".join(start_as_unit(root, name) for name in ("witness", "court", "bank"))
+    units = "".join(service_start_command(root, name) for name in ("witness", "court", "bank"))
     done = root.run("sh", "-c", units + FIRST_DAY, who=0)
     check("under their units they take a file of another user, who reads the result",
           done.returncode == 0 and "接收 1" in done.stdout, done.stdout + done.stderr[-3000:])

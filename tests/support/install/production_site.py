@@ -1,8 +1,8 @@
 """The layout of docs/ops/production.md on empty Debian hosts. Each of the four organisations has a
 control machine and a node. The bank and the platform also have two application machines, three
 database hosts, a WAL receiver and a balancer. The second court runs a platform of its own on its
-node, to show the layout of a single machine. `Site` does the steps that the manual describes in
-prose, and `install` runs its commands."""
+node, to show the layout of a single machine. `ProductionSite` does the steps that the manual
+describes in prose, and `install_from_manuals` runs its commands."""
 import json
 import re
 import shutil
@@ -11,10 +11,10 @@ import subprocess
 import yaml
 
 from support.consortium import ROOT
-from support.install.database_hosts import Patroni
-from support.install.manual_reader import PASSWORD, SITES, Installer
+from support.install.database_hosts import PatroniClient
+from support.install.manual_runner import PASSWORD, SITES, SimulatedOperator
 from support.install.new_consortium import BANK, CASE_KEY
-from support.install.two_releases import output_of
+from support.install.two_releases import command_output
 from support.object_stores import BUCKET, set_rows
 from support.waiting import until
 
@@ -25,7 +25,7 @@ SERVER_PACKAGES = f"{MANAGED}, python3-etcd, patroni, etcd-server, haproxy"
 PROGRAM_PACKAGES = f"{MANAGED}, ansible-core"
 ROLES = ["bank", "court"]
 NODES = {"node1": BANK, "node2": "court.sd", "node3": "court.yt", "node4": "court.qt"}
-# Each control machine, with the example that its operator copies.
+# Maps each Ansible control machine to the example inventory that its operator copies.
 CONTROLS = {"bank-control": "bank", "court-control": "court", "single-control": "single",
             "member-control": "member"}
 PAGES = {"bank": "suits.bank.example", "court": "desk.court.example"}
@@ -57,85 +57,87 @@ http {{
 }}"""
 
 
-def control_of(name):
+def control_machine_of(host_name):
     """Returns the name of the Ansible control machine that manages this host."""
-    if name in NODES:
-        return [*CONTROLS][[*NODES].index(name)]
-    return re.match("[a-z]+", name)[0] + "-control"
+    if host_name in NODES:
+        return [*CONTROLS][[*NODES].index(host_name)]
+    return re.match("[a-z]+", host_name)[0] + "-control"
 
 
-class Site(Installer):
+class ProductionSite(SimulatedOperator):
     def __init__(self, network, server_image, releases, work):
         super().__init__(releases, work, dict(GROUPS))
         self.network, self.server_image = network, server_image
         self.own_values = {name: {"layout": layout} for name, layout in CONTROLS.items()}
         for owner in set(STORAGE_OF.values()):
             for part in STORAGE:
-                self.storage(owner, part).mkdir(parents=True)
+                self.network_storage_path(owner, part).mkdir(parents=True)
         for name in CONTROLS:
             self.hosts[name] = network.add(name, ADDRESSES[name])
             self.must_run(name, "ssh-keygen -q -t ed25519 -N '' -f .ssh/id_ed25519", "root")
-            self.own_file(name, ".ssh/config").write_text(SSH_CONFIG)
+            self.root_home_path(name, ".ssh/config").write_text(SSH_CONFIG)
         for name in ADDRESSES.keys() - CONTROLS.keys():
             self.add_host(name)
-        self.bring_release(releases.first)
+        self.distribute_release(releases.first)
 
     def add_host(self, name):
         """Boots an empty host that only its own organisation can log in to. A local folder at /nas
         stands in for that organisation's network storage."""
         is_server = any(name in names for names in SERVERS.values())
-        mounts = {"/nas": self.storage(STORAGE_OF[name])} if name in STORAGE_OF else None
+        mounts = {"/nas": self.network_storage_path(
+            STORAGE_OF[name])} if name in STORAGE_OF else None
         self.hosts[name] = self.network.add(name, ADDRESSES[name], mounts,
                                             self.server_image if is_server else None)
-        self.carry(self.own_file(control_of(name), ".ssh/id_ed25519.pub"), name,
-                   "/root/.ssh/authorized_keys", "root")
+        self.copy_to_host(self.root_home_path(control_machine_of(name), ".ssh/id_ed25519.pub"),
+                          name, "/root/.ssh/authorized_keys", "root")
 
-    def storage(self, owner, part=""):
+    def network_storage_path(self, owner, part=""):
         return self.work / f"nas-{owner}" / part
 
-    def own_file(self, control, file):
-        return self.hosts[control].path(f"/root/{file}")
+    def root_home_path(self, control_host, file):
+        return self.hosts[control_host].path(f"/root/{file}")
 
-    def give(self, source, control, file):
+    def copy_to_control_machine(self, source, control_host, file):
         """Copies a local file into /root on an organisation's Ansible control machine."""
-        self.carry(source, control, f"/root/{file}", "root")
+        self.copy_to_host(source, control_host, f"/root/{file}", "root")
 
-    def open_gateway(self, store_port, cases_port):
+    def start_nginx_gateway(self, store_port, cases_port):
         """Starts nginx, through which the hosts reach the local object store and case system."""
-        output_of("openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=store",
-                  "-addext", f"subjectAltName=IP:{OUTSIDE}", "-keyout", "store.key", "-out",
-                  "store.crt", cwd=self.tls, stderr=subprocess.DEVNULL)
+        command_output("openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj",
+                       "/CN=store", "-addext", f"subjectAltName=IP:{OUTSIDE}", "-keyout",
+                       "store.key", "-out", "store.crt", cwd=self.tls, stderr=subprocess.DEVNULL)
         config = self.tls / "nginx.conf"
         config.write_text(GATEWAY.format(
             folder=self.tls, store=f"{OUTSIDE}:{STORE_PORT}", store_behind=store_port,
             cases=f"{OUTSIDE}:{CASES_PORT}", cases_behind=cases_port))
         return subprocess.Popen(["nginx", "-e", self.work / "gateway.log", "-c", config])
 
-    def run(self, name, command, user="guzheng"):
-        return self.hosts[name].run(command, user, PASSWORD + "\n")
+    def run(self, host_name, command, user="guzheng"):
+        return self.hosts[host_name].run(command, user, PASSWORD + "\n")
 
-    def must_run(self, name, command, user="guzheng"):
-        done = self.run(name, command, user)
-        assert done.returncode == 0, (name, command, done.stdout)
+    def must_run(self, host_name, command, user="guzheng"):
+        done = self.run(host_name, command, user)
+        assert done.returncode == 0, (host_name, command, done.stdout)
         return done.stdout
 
-    def play(self, control, playbook):
+    def run_playbook(self, control_host, playbook):
         """Runs a playbook. Returns its exit code, its number of changes, and its output."""
-        done = self.run(control, f"ansible-playbook {PLAYBOOKS}/{playbook}", "root")
+        done = self.run(control_host, f"ansible-playbook {PLAYBOOKS}/{playbook}", "root")
         changes = sum(map(int, re.findall(r" changed=(\d+) ", done.stdout)))
         return done.returncode, changes, done.stdout
 
-    def bring_release(self, release):
+    def distribute_release(self, release):
         for name in CONTROLS:
             shutil.rmtree(self.hosts[name].path("/opt/guzheng-release"), ignore_errors=True)
-            self.carry(release, name, "/opt/guzheng-release", "root")
+            self.copy_to_host(release, name, "/opt/guzheng-release", "root")
 
-    def inventory(self, control):
-        return yaml.safe_load(self.own_file(control, "inventory.yml").read_text())["all"]
+    def read_ansible_inventory(self, control_host):
+        return yaml.safe_load(self.root_home_path(control_host, "inventory.yml").read_text())["all"]
 
-    def edit_inventory(self, control, node=None, **values):
-        """Sets variables, and merges those that are mappings. None deletes a variable."""
-        inventory = self.inventory(control)
+    def edit_inventory(self, control_host, node=None, **values):
+        """Sets variables in a control machine's Ansible inventory. A dict is merged into the old
+        value, and None deletes the variable."""
+        inventory = self.read_ansible_inventory(control_host)
         for name, value in values.items():
             old = inventory["vars"].pop(f"guzheng_{name}", {})
             if value is not None:
@@ -143,7 +145,7 @@ class Site(Installer):
                 inventory["vars"][f"guzheng_{name}"] = old | value if is_mapping else value
         if node:
             inventory["children"]["node"]["hosts"] = {ADDRESSES[node]: None}
-        self.own_file(control, "inventory.yml").write_text(
+        self.root_home_path(control_host, "inventory.yml").write_text(
             yaml.safe_dump({"all": inventory}, allow_unicode=True))
 
     def fill_in_inventories(self):
@@ -155,93 +157,99 @@ class Site(Installer):
                                 object_store=f"https://{OUTSIDE}:{STORE_PORT}/{BUCKET}")
         self.edit_inventory("bank-control", init_options=["--push", "https://push.bank.example"])
         self.edit_inventory("court-control", case_system=f"http://{OUTSIDE}:{CASES_PORT}")
-        court = self.inventory("court-control")["vars"]
+        court = self.read_ansible_inventory("court-control")["vars"]
         self.edit_inventory("single-control", "node3", role="court", name=NODES["node3"],
                             calls=None, public=None, pages=court["guzheng_pages"],
                             courts=court["guzheng_courts"])
         self.edit_inventory("member-control", "node4", name=NODES["node4"])
 
-    def bring_credentials(self, store):
-        for control, role in zip(GROUPS["owners"], ["bank", "court", "court"], strict=True):
-            for file in self.certificates_of(role):
-                self.give(self.tls / file, control, f"tls/{file}")
-        for control in GROUPS["control"]:
-            self.give(store.key_file, control, "secrets/object-store.key")
-            self.give(self.tls / "store.crt", control, "secrets/object-store.crt")
-        self.own_file("court-control", "secrets/case-system.key").write_text(CASE_KEY + "\n")
+    def distribute_credentials(self, store):
+        for control_host, role in zip(GROUPS["owners"], ["bank", "court", "court"], strict=True):
+            for file in self.tls_file_names(role):
+                self.copy_to_control_machine(self.tls / file, control_host, f"tls/{file}")
+        for control_host in GROUPS["control"]:
+            self.copy_to_control_machine(store.key_file, control_host, "secrets/object-store.key")
+            self.copy_to_control_machine(self.tls / "store.crt", control_host,
+                                         "secrets/object-store.crt")
+        self.root_home_path("court-control", "secrets/case-system.key").write_text(CASE_KEY + "\n")
 
-    def exchange(self):
+    def exchange_setup_files(self):
         """Simulates the exchange of set-up files between the organisations. The bank and the
         platform's court share their whole exchange folders, the other courts only their member
         descriptions. Returns the text of all exchanged files."""
         mail = self.work / "mail"
         for name in CONTROLS:
             part = "" if name in GROUPS["control"] else "members"
-            shutil.copytree(self.own_file(name, f"exchange/{part}"), mail / part,
+            shutil.copytree(self.root_home_path(name, f"exchange/{part}"), mail / part,
                             dirs_exist_ok=True)
         for name in CONTROLS:
-            output_of("cp", "-r", "--no-clobber", f"{mail}/.", self.own_file(name, "exchange"))
+            command_output("cp", "-r", "--no-clobber", f"{mail}/.",
+                           self.root_home_path(name, "exchange"))
         return "".join(path.read_text() for path in mail.rglob("*") if path.is_file())
 
-    def bring_business_files(self):
-        """Gives the bank's operator the mappings and the suits' settings, and shortens the
-        retention of contracts. All suits go to the one court that gets a clerk."""
-        source = self.active("bank")
+    def prepare_bank_settings(self):
+        """Copies the batch file mappings and the litigation settings to the bank's control machine,
+        and cuts the retention of contracts to one day. The settings send all suits to one court,
+        the only one that gets a clerk's account."""
+        source = self.active_machine_name("bank")
         for mapping in (ROOT / "data/mappings").glob("demo-*.yaml"):
-            self.give(mapping, "bank-control", f"files/mappings/{mapping.name}")
+            self.copy_to_control_machine(mapping, "bank-control", f"files/mappings/{mapping.name}")
         for file in "suits.json", "kinds/loan.contract.yaml":
-            self.give(self.home(source, f"bank/{file}"), "bank-control", f"files/{file}")
-        set_rows(self.own_file("bank-control", "files/kinds/loan.contract.yaml"), retention_days=1)
-        path = self.own_file("bank-control", "files/suits.json")
-        self.fill_in_suits(path)
+            self.copy_to_control_machine(self.path_in_home(source, f"bank/{file}"), "bank-control",
+                                         f"files/{file}")
+        set_rows(self.root_home_path("bank-control", "files/kinds/loan.contract.yaml"),
+                 retention_days=1)
+        path = self.root_home_path("bank-control", "files/suits.json")
+        self.fill_in_suit_settings(path)
         settings = json.loads(path.read_text())
         for branch in settings["branches"]:
             branch["court"] = "澜屿县人民法院"
         path.write_text(json.dumps(settings))
 
-    def name_operators(self):
+    def create_operator_keys(self):
         """Has two operators generate their keys for signing orders of destruction
         (docs/ops/keys.md)."""
         self.edit_inventory("bank-control", settings={"operators": [self.must_run(
             "bank-control", f"guzheng keygen --suite gm --purpose operator --name {name}"
             f" --out {name}.pem", "root").strip() for name in ("op.a", "op.b")]})
 
-    def primary(self, role):
+    def primary_database_host(self, role):
         """Waits until both standbys are streaming, and returns the primary database host."""
         names = DATABASES[role]
-        patroni = Patroni([ADDRESSES[name] for name in names],
-                          self.own_file(f"{role}-control", "secrets/database/root.pem"), range(3))
-        return names[patroni.wait_whole()[0]]
+        patroni = PatroniClient([ADDRESSES[name] for name in names],
+                                self.root_home_path(f"{role}-control", "secrets/database/root.pem"),
+                                range(3))
+        return names[patroni.wait_for_standbys()[0]]
 
     def sql(self, role, text):
-        done = self.hosts[self.primary(role)].run("psql -XqAt -v ON_ERROR_STOP=1 guzheng",
-                                                  "postgres", text)
+        done = self.hosts[self.primary_database_host(role)].run(
+            "psql -XqAt -v ON_ERROR_STOP=1 guzheng", "postgres", text)
         assert done.returncode == 0, done.stdout
         return done.stdout.strip()
 
-    def active(self, role):
+    def active_machine_name(self, role):
         """Waits until the standby is ready, and returns the active machine's name."""
         done = until(lambda: self.run(role, f"guzheng pair --config {role}/config.yaml"),
                      lambda done: done.returncode == 0)
         return re.search(r"^主机  ([a-z0-9]+)", done.stdout, re.M)[1]
 
 
-def install(reader, site, store):
+def install_from_manuals(reader, site, store):
     """Follows the manuals from empty hosts to the first case number."""
-    reader.go_on("guzheng keygen")
+    reader.run_steps("guzheng keygen")
     site.fill_in_inventories()
-    site.bring_credentials(store)
-    reader.go_on("安装")
+    site.distribute_credentials(store)
+    reader.run_steps("安装")
     for name in GROUPS["owners"]:
         site.must_run(name, "mv /dev/shm/keys/keeper1.pem /dev/shm/keys/keeper.pem", "root")
     while reader.steps[0].section == "安装":
-        reader.play(reader.steps.pop(0))
-        reader.check("only public keys travel", "PRIVATE" not in site.exchange())
-    site.bring_business_files()
-    site.name_operators()
-    reader.go_on("首日业务")
-    site.groups |= {role: [site.active(role)] for role in ROLES}
-    site.must_run(site.active("bank"), "useradd --groups guzheng-drop core", "root")
-    reader.go_on("past/")
-    site.bring_loans(site.active("bank"))
-    reader.go_on("升级")
+        reader.run_step(reader.steps.pop(0))
+        reader.check("only public keys travel", "PRIVATE" not in site.exchange_setup_files())
+    site.prepare_bank_settings()
+    site.create_operator_keys()
+    reader.run_steps("首日业务")
+    site.groups |= {role: [site.active_machine_name(role)] for role in ROLES}
+    site.must_run(site.active_machine_name("bank"), "useradd --groups guzheng-drop core", "root")
+    reader.run_steps("past/")
+    site.copy_loans_to_bank(site.active_machine_name("bank"))
+    reader.run_steps("升级")

@@ -16,61 +16,61 @@ ADDING = "-- outdates robot_visit_at\nALTER TABLE record ADD COLUMN later INTEGE
 DROPPING = "DROP INDEX robot_visit_at"
 
 
-def output_of(*words, **options):
-    return subprocess.run([str(w) for w in words], check=True, text=True, stdout=subprocess.PIPE,
+def command_output(*command, **options):
+    return subprocess.run([str(w) for w in command], check=True, text=True, stdout=subprocess.PIPE,
                           **options).stdout.strip()
 
 
-def link_later_program(build, work, steps):
+def link_with_extra_migrations(build, work, migrations):
     source = ROOT / "src/store/db/schema.c"
-    more = "".join(f", {json.dumps(step)}" for step in steps)
+    more = "".join(f", {json.dumps(step)}" for step in migrations)
     text, found = re.subn(r"(bank_steps\[\] = \{[^}]*?),?\s*\}", lambda m: m[1] + more + "}",
                           source.read_text())
     assert found == 1
     (work / "schema.c").write_text(text)
     rule = next(r for r in json.loads((build / "compile_commands.json").read_text())
                 if (build / r["file"]).resolve() == source)
-    words = shlex.split(rule["command"])
-    output_of(*words[:words.index("-MD")], "-c", work / "schema.c", "-o", work / "schema.o",
-              cwd=build)
-    words = shlex.split(output_of("ninja", "-t", "commands", "-s", "guzheng", cwd=build))
-    at = words.index("-o")
-    output_of(*words[:at], "-s", "-o", work / "guzheng", work / "schema.o", *words[at + 2:],
-              cwd=build)
+    command = shlex.split(rule["command"])
+    command_output(*command[:command.index("-MD")], "-c", work / "schema.c", "-o",
+                   work / "schema.o", cwd=build)
+    command = shlex.split(command_output("ninja", "-t", "commands", "-s", "guzheng", cwd=build))
+    at = command.index("-o")
+    command_output(*command[:at], "-s", "-o", work / "guzheng", work / "schema.o",
+                   *command[at + 2:], cwd=build)
     return work / "guzheng"
 
 
-class Releases:
+class SignedReleases:
     def __init__(self, build, work):
         self.first, self.second = work / "release-1", work / "release-2"
         for folder in self.first, self.second, work / "gpg":
             folder.mkdir(0o700 if folder.name == "gpg" else 0o755)
-        self.package = Path(output_of(ROOT / "tools/make-package.sh", build, self.first))
-        self.depends = output_of("dpkg-deb", "--field", self.package, "Depends")
-        self.pack_later(build, work)
-        self.fingerprint = self.sign_both({**os.environ, "GNUPGHOME": str(work / "gpg")})
+        self.package = Path(command_output(ROOT / "tools/make-package.sh", build, self.first))
+        self.depends = command_output("dpkg-deb", "--field", self.package, "Depends")
+        self.package_later_release(build, work)
+        self.fingerprint = self.sign_both_releases({**os.environ, "GNUPGHOME": str(work / "gpg")})
 
-    def pack_later(self, build, work):
-        version = output_of("dpkg-deb", "--field", self.package, "Version")
+    def package_later_release(self, build, work):
+        version = command_output("dpkg-deb", "--field", self.package, "Version")
         series, _, count = version.rpartition(".")
         # The version keeps its length, so that it can be patched into the binary.
         later = self.later = f"{series}.{'9' * len(count)}"
         tree = work / "later"
-        output_of("dpkg-deb", "--raw-extract", self.package, tree)
-        program = link_later_program(build, work, [ADDING, DROPPING]).read_bytes()
+        command_output("dpkg-deb", "--raw-extract", self.package, tree)
+        program = link_with_extra_migrations(build, work, [ADDING, DROPPING]).read_bytes()
         (tree / "usr/bin/guzheng").write_bytes(
             program.replace(f"guzheng {version} ".encode(), f"guzheng {later} ".encode()))
         control = tree / "DEBIAN/control"
         control.write_text(control.read_text().replace(f"Version: {version}", f"Version: {later}"))
-        output_of("dpkg-deb", "--root-owner-group", "-Znone", "--build", tree, self.second)
+        command_output("dpkg-deb", "--root-owner-group", "-Znone", "--build", tree, self.second)
         shutil.rmtree(tree)
 
-    def sign_both(self, environment):
-        output_of("gpg", "--batch", "--quiet", "--passphrase", "", "--quick-generate-key", KEY,
-                  "ed25519", "sign", env=environment)
+    def sign_both_releases(self, environment):
+        command_output("gpg", "--batch", "--quiet", "--passphrase", "", "--quick-generate-key", KEY,
+                       "ed25519", "sign", env=environment)
         try:
-            said = [output_of(ROOT / "tools/sign-release.sh", folder, KEY, env=environment)
-                    for folder in (self.first, self.second)]
+            outputs = [command_output(ROOT / "tools/sign-release.sh", folder, KEY, env=environment)
+                       for folder in (self.first, self.second)]
         finally:
-            output_of("gpgconf", "--kill", "gpg-agent", env=environment)
-        return said[0].split()[-1]
+            command_output("gpgconf", "--kill", "gpg-agent", env=environment)
+        return outputs[0].split()[-1]

@@ -2,7 +2,7 @@
 import random
 from datetime import datetime, time, timedelta
 
-from support.bank.case_commands import run_with_input
+from support.bank.case_commands import run_with_stdin
 from support.consortium import ROOT
 from support.page_client import PageClient
 
@@ -14,7 +14,9 @@ from loans import LENDER, PRODUCTS, Loan
 from parties import make_guarantor, make_party
 from signing import sign
 
-PART = 21  # selects numbers and people that the demonstration does not use
+# This part number makes the generator pick contract numbers and people that the demonstration does
+# not use.
+PART = 21
 PASSWORD = "a long password of staff"
 MODES = {"joint": "连带责任保证", "general": "一般保证"}
 SCAN = (ROOT / "docs/pictures/bank.png").read_bytes()
@@ -32,12 +34,13 @@ class ScriptedLoan:
         party, signed = make_party(rng, unique), datetime.combine(signed_on, time(10))
         self.guarantee = guarantee
         guarantor = None if guarantee is None else make_guarantor(rng, unique)
-        while guarantor and guarantor.name == party.name:  # case systems match by name
+        # The court's case system tells parties apart by name, so the two names must differ.
+        while guarantor and guarantor.name == party.name:
             guarantor = make_guarantor(rng, unique)
         self.loan = Loan(
             f"LS{signed:%Y%m%d}{PART}{number:06d}", party, guarantor, *PRODUCTS[party.kind],
             rate=43_500, surcharge=50, base=360, compounds=True, months=months, signed=signed,
-            **self.choose_terms(rng))
+            **self.choose_amount_and_method(rng))
         self.diary, self.written = Diary(PART, number, self.loan.number, datetime.max), 0
         sign(rng, self.loan, self.diary)
         self.note_number, self.note = draw(rng, self.loan, self.diary, 1, self.loan.amount_fen,
@@ -47,7 +50,7 @@ class ScriptedLoan:
                 event.values["guarantee.mode"] = MODES.get(guarantee.get("mode"), "")
                 event.values["guarantee.months"] = str(guarantee.get("months", ""))
 
-    def choose_terms(self, rng):
+    def choose_amount_and_method(self, rng):
         return {"amount_fen": rng.randint(5, 60) * 1_000_000,
                 "method": rng.choice([BULLET, EQUAL_INSTALMENT, EQUAL_PRINCIPAL])}
 
@@ -55,14 +58,14 @@ class ScriptedLoan:
         pay(self.rng, self.loan, self.diary, self.note_number, self.note,
             datetime.combine(day, time(11)), fen)
 
-    def secrets(self):
+    def personal_data(self):
         """Returns the personal data that no notification may contain."""
         people = [self.loan.party, self.loan.party.person, self.loan.guarantor]
         return [self.loan.number, self.note_number, f"{self.loan.amount_fen // 100:,}",
                 *(text for p in people if p for text in (p.name, p.id_number, p.phone))]
 
 
-def write_news(loans, folder, day):
+def export_new_events(loans, folder, day):
     """Writes batch files of the events that are not exported yet, and returns the row count."""
     batch = Batch(folder, f"{day:%Y%m%d}_{PART}", FIRST)
     for loan in loans:
@@ -72,13 +75,13 @@ def write_news(loans, folder, day):
     return batch.write()[0]
 
 
-class Staff(PageClient):
+class StaffClient(PageClient):
     side, command = "bank", ("account", "add")
 
     def __init__(self, port, config, name, role, branch="云汀分行", *, person=None):
         super().__init__(port, self.side)
         self.name = name
-        made = run_with_input(PASSWORD, *self.command, "--config", config, "--name", name,
+        made = run_with_stdin(PASSWORD, *self.command, "--config", config, "--name", name,
                               "--person", person or f"行员{name}", "--branch", branch,
                               "--role", role, "--by", "test")
         assert made.returncode == 0, made.stderr
@@ -87,19 +90,20 @@ class Staff(PageClient):
         self.start_session(user=self.name, password=PASSWORD)
 
     def send(self, path, body=None, scan=None, file=("scan.png", SCAN)):
-        """Returns (status, body). If `scan` is given, it names the part that carries `file`."""
+        """POSTs `body` to the page API, or sends a GET if there is none, and returns (status,
+        body). If `scan` is given, `file` is attached as the multipart part of that name."""
         return self.call("POST" if body else "GET", path, body, scan and {scan: file})
 
     def ask(self, path, body=None, *scan):
-        status, said = self.send(path, body, *scan)
-        assert status < 300, (path, body, status, said)
-        return said
+        status, answer = self.send(path, body, *scan)
+        assert status < 300, (path, body, status, answer)
+        return answer
 
-    def todos(self):
+    def todo_items(self):
         """Returns all items of the to-do list, with each group expanded to one item per loan."""
         rows = self.ask("today?duties=all&rows=100000&open=all&loans=100000")["duties"]
         return [{**row, **one} for row in rows for one in row.get("loans") or [row]]
 
 
-class CourtStaff(Staff):
+class CourtStaffClient(StaffClient):
     side, command = "court", ("court", "account", "add")

@@ -8,12 +8,12 @@ MASTERS = ("master.key", "identity-master.key")
 WAIT_S = 120
 
 
-def make_key(chain, name):
+def make_backup_key(chain, name):
     made = run("keygen", "--purpose", "backup", "--name", name, "--out", chain.folder / name)
     return made.stdout.strip()
 
 
-def answer_of(*arguments):
+def run_for_json(*arguments):
     """Runs the program with --json. Returns the parsed output, or else {"error": its text}."""
     done = run(*arguments, "--json")
     return json.loads(done.stdout) if done.stdout.startswith("{") else {"error": said(done)}

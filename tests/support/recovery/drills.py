@@ -9,20 +9,20 @@ from support.consortium import PROGRAM
 DRILL_S = 1200
 
 
-def start_drill(name, folder, *more, program=PROGRAM, **how):
-    return subprocess.Popen([program, "drill", "run", name, "--folder", folder, *more], text=True,
-                            stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
-                            stderr=subprocess.PIPE, **how)
+def start_drill(name, folder, *arguments, program=PROGRAM, **popen_options):
+    return subprocess.Popen([program, "drill", "run", name, "--folder", folder, *arguments],
+                            text=True, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+                            stderr=subprocess.PIPE, **popen_options)
 
 
-def finish_drill(drill, folder):
+def wait_for_drill_report(drill, folder):
     """Waits for the drill to end, and returns (its output, its report or None)."""
-    said = "".join(drill.communicate(timeout=DRILL_S))
+    output = "".join(drill.communicate(timeout=DRILL_S))
     path = folder / "report.json"
-    return said, json.loads(path.read_text()) if path.exists() else None
+    return output, json.loads(path.read_text()) if path.exists() else None
 
 
-def processes_in(folder):
+def drill_process_ids(folder):
     """Returns the IDs of a drill's processes, which all have its folder as working directory."""
     found = []
     for place in Path("/proc").glob("[0-9]*/cwd"):
@@ -33,7 +33,7 @@ def processes_in(folder):
     return found
 
 
-def pdf_text(folder):
+def report_pdf_text(folder):
     text = subprocess.run(["pdftotext", "-layout", folder / "report.pdf", "-"], check=True,
                           capture_output=True, text=True).stdout
     return "".join(text.split())

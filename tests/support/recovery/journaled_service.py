@@ -25,12 +25,13 @@ class JournaledService:
         self.flags = ["--court"] if name == "court" else []
         self.far.mkdir()
 
-    def key(self, name):
+    def key_path(self, name):
         return self.chain.folder / f"{self.name}.{name}.pem"
 
     def configure(self):
         backup, *keepers = (run("keygen", "--purpose", "backup", "--name", name, "--out",
-                                self.key(name)).stdout.strip() for name in ("backup", "k1", "k2"))
+                                self.key_path(name)).stdout.strip()
+                            for name in ("backup", "k1", "k2"))
         self.config.write_text(f"journal_folder: {self.far}\nbackup_keys: {json.dumps([backup])}\n"
                                f"keeper_keys: {json.dumps(keepers)}\n" + self.config.read_text())
 
@@ -40,20 +41,20 @@ class JournaledService:
         return max(self.shelf.glob("*.gzbackup"), key=lambda path: path.stat().st_mtime_ns)
 
     def restore(self, backup, folder, *more):
-        return run("restore", backup, "--folder", folder, "--key", self.key("backup"), *more)
+        return run("restore", backup, "--folder", folder, "--key", self.key_path("backup"), *more)
 
     def restore_and_start(self, backup, folder):
         restored = self.restore(backup, folder, "--journal", self.far)
         check(f"{self.name}: restored with the journal", restored.returncode == 0
               and "已叠加到" in restored.stdout, said(restored))
         self.config = folder / self.config.name
-        wrong, right = (run("keepers", "recover", "--config", self.config, "--key", self.key(name),
-                            *self.flags) for name in ("backup", "k2"))
+        wrong, right = (run("keepers", "recover", "--config", self.config, "--key",
+                            self.key_path(name), *self.flags) for name in ("backup", "k2"))
         check(f"{self.name}: a keeper gets the master keys back, nobody else",
               (wrong.returncode, right.returncode) == (1, 0), said(wrong) + said(right))
 
 
-class Caller(threading.Thread):
+class RecordPusher(threading.Thread):
     """Pushes records until the bank dies. Every fifth record has its own original."""
 
     def __init__(self, chain, name, acknowledged):
@@ -79,7 +80,7 @@ class Caller(threading.Thread):
             pass
 
 
-def serves_original(chain, record, original):
+def bank_returns_original(chain, record, original):
     fetched = run("certificate", "--socket", chain.socket, "--all", "-o",
                   chain.folder / f"{record}.gzcert", record)
     return fetched.returncode == 0 and original in (

@@ -9,7 +9,7 @@ from support.consortium import ROOT, free_ports, run
 from support.destruction import said
 from support.evidence_client import open_api
 from support.recovery.journaled_service import (
-    LARGE, Caller, JournaledService, check, make_pdf, serves_original)
+    LARGE, JournaledService, RecordPusher, bank_returns_original, check, make_pdf)
 from support.waiting import until
 
 import postgres
@@ -19,7 +19,7 @@ PAGES = "".join((ROOT / "docs/ops" / name).read_text(encoding="utf-8")
 UNIT = (ROOT / "deploy/postgres/guzheng-wal.service").read_text()
 PASSWORD = "a:pass word"
 
-class PostgresService(JournaledService):
+class ServiceOnPostgres(JournaledService):
     """A bank or court process on its own PostgreSQL server. Its database URL lists a spare server
     first, which runs only if a test starts it."""
 
@@ -39,20 +39,20 @@ class PostgresService(JournaledService):
         (self.home / "password").touch(0o600)
         (self.home / "password").write_text(PASSWORD + "\n")
         hosts = ",".join(f"127.0.0.1:{port}" for port in self.ports)
-        self.add_settings(f"database_url: postgresql://guzheng@{hosts}/{self.name}\n"
-                          "database_password_file: password\n")
+        self.prepend_to_config(f"database_url: postgresql://guzheng@{hosts}/{self.name}\n"
+                               "database_password_file: password\n")
         self.configure()
         return self
 
     def __exit__(self, *_):
-        self.kill_receiver()
+        self.kill_wal_receiver()
         self.server.kill()
         self.spare.kill()
 
-    def add_settings(self, text):
+    def prepend_to_config(self, text):
         self.config.write_text(text + self.config.read_text())
 
-    def play(self, heading):
+    def run_manual_section(self, heading):
         """Runs the commands in the manuals' section with this heading."""
         _, rest = re.split(rf"\n##+ {heading}\n", PAGES)
         section = rest.split("\n#")[0]
@@ -60,7 +60,7 @@ class PostgresService(JournaledService):
         commands = re.findall(r"^ *bank\$ guzheng (.*)", section, re.MULTILINE)
         assert statements or commands, f"{heading} has no command"
         names = {"B": self.home, "J": self.far, "FILE": self.file,
-                 "KEY": self.key("backup"), "KEEPER": self.key("k1")}
+                 "KEY": self.key_path("backup"), "KEEPER": self.key_path("k1")}
         for line in statements:
             self.server.sql(line)
         for line in commands:
@@ -68,13 +68,13 @@ class PostgresService(JournaledService):
             if not check(line, done.returncode == 0, said(done)):
                 check.finish()
 
-    def grant_rights(self):
-        self.play("备份权限")
+    def grant_backup_rights(self):
+        self.run_manual_section("备份权限")
         self.server.sql(f"ALTER ROLE guzheng_wal PASSWORD '{PASSWORD}'")
 
-    def start_receiver(self, journal=None):
+    def start_wal_receiver(self, journal=None):
         """Starts or restarts the WAL receiver as its systemd unit would."""
-        self.kill_receiver()
+        self.kill_wal_receiver()
         fixed, = re.findall(r"^Environment=(.*)", UNIT, re.MULTILINE)
         environment = {**dict(pair.split("=") for pair in fixed.split()),
                        "PATH": f"{postgres.program('pg_receivewal').parent}:{os.defpath}",
@@ -84,67 +84,68 @@ class PostgresService(JournaledService):
         command, = re.findall(r"^ExecStart=(.*)", UNIT, re.MULTILINE)
         words = [word.replace("/usr/local/bin", str(ROOT / "deploy/postgres"))
                  for word in command.split()]
-        until(lambda: not self.receives())
+        until(lambda: not self.is_wal_streaming())
         with open(self.chain.folder / "receiver.log", "ab") as log:
             self.receiver = subprocess.Popen(words, env=environment, stderr=log)
-        assert until(self.receives), self.chain.log("receiver")
+        assert until(self.is_wal_streaming), self.chain.log("receiver")
 
-    def receives(self):
+    def is_wal_streaming(self):
         """Whether the journal's WAL receiver is streaming from the database server."""
         return self.server.sql("SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'"
                                " AND application_name = 'guzheng_journal'") != "0"
 
-    def kill_receiver(self):
+    def kill_wal_receiver(self):
         if self.receiver:
             self.receiver.kill()
             self.receiver.wait()
 
-    def wait_for_status(self, receiver, loses):
-        """Waits until the bank's status shows these values in the backup journal's fields
-        `receiver` (the WAL receiver's state) and `loses`."""
-        def is_so():
-            stake = (self.chain.status() or {}).get("journal")
-            return stake and (stake["rows"]["receiver"], stake["loses"]) == (receiver, loses)
-        return until(is_so)
+    def wait_for_journal_status(self, receiver_state, expected_loss):
+        """Waits until the bank's status reports this state of the WAL receiver, and `expected_loss`
+        in the backup journal's field `loses`."""
+        def has_expected_status():
+            journal = (self.chain.status() or {}).get("journal")
+            return journal and (journal["rows"]["receiver"],
+                                journal["loses"]) == (receiver_state, expected_loss)
+        return until(has_expected_status)
 
-    def next_segment(self):
+    def finish_wal_segment(self):
         """Pushes a record, ends the current WAL segment, and returns its file in the journal."""
         number = f"S{len(self.acknowledged)}"
-        caller = Caller(self.chain, number, self.acknowledged)
+        caller = RecordPusher(self.chain, number, self.acknowledged)
         assert until(lambda: caller.push(number, make_pdf(number)) in (200, 201))
         ended = self.wal / self.server.sql("SELECT pg_walfile_name(pg_switch_wal())")
         assert until(ended.exists)
         return ended
 
-    def lose_under_load(self, pushes, *losses):
-        """Pushes records from four threads, and calls each of `losses` to simulate a failure
-        meanwhile."""
-        name, wanted = f"L{len(self.acknowledged)}", len(self.acknowledged) + pushes
-        callers = [Caller(self.chain, f"{name}.{i}", self.acknowledged) for i in range(4)]
+    def fail_while_pushing(self, record_count, *failures):
+        """Pushes records from four threads. After `record_count` are acknowledged, calls each
+        function in `failures` while the threads are still pushing."""
+        name, wanted = f"L{len(self.acknowledged)}", len(self.acknowledged) + record_count
+        callers = [RecordPusher(self.chain, f"{name}.{i}", self.acknowledged) for i in range(4)]
         assert until(lambda: callers[0].push(name, make_pdf(name, LARGE)) == 201)
         for caller in callers:
             caller.start()
         check("callers are served", until(lambda: len(self.acknowledged) > wanted))
-        for lose in losses:
-            lose()
+        for fail in failures:
+            fail()
         for caller in callers:
             caller.join()
 
-    def lose_server(self):
+    def destroy_database_server(self):
         self.server.kill()
-        self.kill_receiver()
+        self.kill_wal_receiver()
         shutil.rmtree(self.server.data)
 
-    def lose_bank(self):
+    def kill_and_delete_bank(self):
         self.chain.kill("bank")
         shutil.rmtree(self.home)
 
     def start_restored_server(self, folder):
         (folder / "postgres-data").rename(self.server.data)
         self.server.start()
-        self.start_receiver()
+        self.start_wal_receiver()
 
-    def check_all_is_back(self):
+    def check_nothing_lost(self):
         """Starts the bank, checks that nothing is lost, stops it, and returns fsck's output."""
         chain, api = self.chain, open_api(self.chain)
         lost = [one for one in self.acknowledged if api.get(f"/v1/evidence/{one}")[0] != 200]
@@ -154,7 +155,7 @@ class PostgresService(JournaledService):
             and not chain.status()["wants_import"], chain.status())
         originals = [pair for pair in self.acknowledged.items() if pair[1]]
         check(f"{len(originals)} originals are handed out as they were pushed",
-              all(serves_original(chain, *pair) for pair in originals))
+              all(bank_returns_original(chain, *pair) for pair in originals))
         for certificate in chain.folder.glob("*.gzcert"):
             certificate.unlink()
         shutil.rmtree(chain.folder / "files")
@@ -163,9 +164,9 @@ class PostgresService(JournaledService):
         check("fsck is clean", state.returncode == 0 and "损坏 0 条" in state.stdout, said(state))
         return state.stdout
 
-    def check_refused(self, what, words, *options):
+    def check_restore_refused(self, description, message_part, *options):
         target = self.chain.folder / "refused"
         done = self.restore(self.file, target, *options)
-        check(f"{what}: refused, nothing left", done.returncode == 1 and not target.exists()
-              and words in said(done), said(done))
+        check(f"{description}: refused, nothing left", done.returncode == 1 and not target.exists()
+              and message_part in said(done), said(done))
         shutil.rmtree(target, ignore_errors=True)

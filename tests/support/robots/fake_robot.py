@@ -5,8 +5,8 @@ import json
 import time
 from pathlib import Path
 
-from support.local_socket import LocalConnection
-from support.robots.legacy_systems import expected_ledger
+from support.local_socket import UnixHttpConnection
+from support.robots.legacy_systems import expected_ledger_values
 
 PIXEL = base64.b64decode(
     "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGA"
@@ -26,9 +26,9 @@ class FakeRobot:
         self.lease = 0
 
     def call(self, act, **more):
-        connection = LocalConnection(self.socket)
-        said = {"act": act, "robot": self.name, "lease": self.lease, **more}
-        connection.request("POST", "/control/robots", json.dumps(said),
+        connection = UnixHttpConnection(self.socket)
+        request = {"act": act, "robot": self.name, "lease": self.lease, **more}
+        connection.request("POST", "/control/robots", json.dumps(request),
                            {"Content-Type": "application/json"})
         answer = connection.getresponse()
         body = json.loads(answer.read() or "{}")
@@ -36,46 +36,48 @@ class FakeRobot:
         assert answer.status == 200, (act, answer.status, body)
         return body
 
-    def send(self, task, kind, name, content):
+    def upload_file(self, task, kind, name, content):
         return self.call("file", task=task, kind=kind, name=name,
                          content=base64.b64encode(content).decode())["number"]
 
-    def read(self, task, title, value):
-        """Builds the reading (values and screenshot) that a flow reports for each page."""
+    def build_page_report(self, task, title, value):
+        """Builds what a robot reports for each page that it has read: the values and a
+        screenshot."""
         about = ({"rows": value} if isinstance(value, list) else {"fields": [
             {"name": k, "label": k, "text": v, "value": v} for k, v in value.items()]})
         return {**about, "title": title, "address": "/", "at": int(time.time() * 1000), "line": 1,
-                "picture": self.send(task, "picture", "读取", PIXEL)}
+                "picture": self.upload_file(task, "picture", "读取", PIXEL)}
 
-    def read_ledger(self, task, number):
-        values = expected_ledger(self.ledger, number)
-        return values, [self.read(task, "贷款台账", v) for v in values.values() if v]
+    def collect_ledger_data(self, task, contract_no):
+        values = expected_ledger_values(self.ledger, contract_no)
+        return values, [self.build_page_report(task, "贷款台账", v) for v in values.values() if v]
 
-    def read_customer(self, task, number):
+    def collect_customer_data(self, task, contract_no):
         people, readings = [], []
         for c in self.customer.customers.values():
-            if c["loan"] != number:
+            if c["loan"] != contract_no:
                 continue
             shown = self.customer.lay["firm" if c["sort"] == "对公客户" else "person"]
             file = {name: c[key] for name, key in CUSTOMER.items() if key in shown}
             rows = [{name: a[key] for name, key in ADDRESS.items()} for a in c["addresses"]]
             people.append({"档案": file, "地址": rows, "状态": c["state"]})
-            readings += [self.read(task, "客户信息", file), self.read(task, "地址信息", rows)]
+            readings += [self.build_page_report(task, "客户信息", file),
+                         self.build_page_report(task, "地址信息", rows)]
         return {"客户": people}, readings
 
-    def read_archive(self, task, number):
+    def upload_archive_scans(self, task, number):
         files = []
         for sheet in self.archive.sheets(self.archive.loans[number]):
             path = self.archive.folder / sheet["file"]
             name = f"{sheet['n']}_{sheet['name']}{Path(path).suffix}"
-            number = self.send(task, "download", name, path.read_bytes())
+            number = self.upload_file(task, "download", name, path.read_bytes())
             files.append({"名称": name, "编号": number})
         return {"影像": files}, []
 
-    def work(self):
+    def run_all_tasks(self):
         """Runs tasks until none is left, and returns their number."""
-        flows = {"loan-ledger": self.read_ledger, "customer": self.read_customer,
-                 "image-archive": self.read_archive}
+        flows = {"loan-ledger": self.collect_ledger_data, "customer": self.collect_customer_data,
+                 "image-archive": self.upload_archive_scans}
         done = 0
         while task := self.call("lease", browser="1", version="played").get("task"):
             self.lease = task["lease"]

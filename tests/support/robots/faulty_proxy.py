@@ -10,21 +10,22 @@ LENGTH = "content-length"
 
 
 class FaultyProxy:
-    """`breaks` maps part of a path to the fault for its next response: "half" closes the connection
-    midway, "stall" hangs midway, "silent" sends nothing, and bytes are appended to the body."""
+    """An HTTP proxy that injects faults. `breaks` maps a part of a URL path to the fault for the
+    next matching response: "half" closes the connection midway, "stall" hangs midway, "silent"
+    sends nothing, and a bytes value is appended to the body."""
 
     def __init__(self, from_port, to_port):
         self.port, self.breaks, self.is_over = from_port, {}, threading.Event()
         self.struck = []
-        line = self
+        proxy = self
 
         class Handler(BaseHTTPRequestHandler):
             protocol_version = "HTTP/1.1"
 
-            def pass_on(self):
-                line.pass_on(self, to_port)
+            def forward_request(self):
+                proxy.forward_with_fault(self, to_port)
 
-            do_GET = do_POST = do_PUT = pass_on  # noqa: N815 (http.server looks for these)
+            do_GET = do_POST = do_PUT = forward_request  # noqa: N815 (http.server looks for these)
 
             def log_message(self, format, *args):
                 return
@@ -42,29 +43,29 @@ class FaultyProxy:
         self.server.shutdown()
         self.server.server_close()
 
-    def pass_on(self, asked, port):
-        body = asked.rfile.read(int(asked.headers.get(LENGTH) or 0))
-        there = http.client.HTTPConnection("127.0.0.1", port, timeout=60)
-        there.request(asked.command, asked.path, body, dict(asked.headers))
-        answer = there.getresponse()
+    def forward_with_fault(self, request, port):
+        body = request.rfile.read(int(request.headers.get(LENGTH) or 0))
+        upstream = http.client.HTTPConnection("127.0.0.1", port, timeout=60)
+        upstream.request(request.command, request.path, body, dict(request.headers))
+        answer = upstream.getresponse()
         content = answer.read()
-        there.close()
-        part = next((part for part in self.breaks if part in asked.path), None)
-        what = self.breaks.pop(part, None)
-        if what:
-            self.struck.append(asked.path)
-        if what == "silent":
+        upstream.close()
+        part = next((part for part in self.breaks if part in request.path), None)
+        fault = self.breaks.pop(part, None)
+        if fault:
+            self.struck.append(request.path)
+        if fault == "silent":
             self.is_over.wait()
-        if isinstance(what, bytes):
-            content += what
-        asked.send_response(answer.status)
+        if isinstance(fault, bytes):
+            content += fault
+        request.send_response(answer.status)
         for name, value in answer.getheaders():
             if name.lower() not in (LENGTH, "connection"):
-                asked.send_header(name, value)
-        asked.send_header("Content-Length", str(len(content)))
-        asked.end_headers()
-        is_broken = what in ("half", "stall")
-        asked.wfile.write(content[: len(content) // 2] if is_broken else content)
-        if what == "stall":
+                request.send_header(name, value)
+        request.send_header("Content-Length", str(len(content)))
+        request.end_headers()
+        is_broken = fault in ("half", "stall")
+        request.wfile.write(content[: len(content) // 2] if is_broken else content)
+        if fault == "stall":
             self.is_over.wait()
-        asked.close_connection = is_broken
+        request.close_connection = is_broken

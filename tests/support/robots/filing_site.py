@@ -10,14 +10,15 @@ import urllib.request
 from contextlib import closing
 from datetime import timedelta
 
-from support.bank.case_commands import PASSWORDS, run_with_input
+from support.bank.case_commands import PASSWORDS, run_with_stdin
 from support.consortium import PROGRAM, ROOT, free_ports
 
 SOAK = bool(os.environ.get("GUZHENG_SOAK"))
 SEED = int(os.environ.get("GUZHENG_SEED", "20261227"))
 SUITS = int(os.environ.get("SUITS", "50" if SOAK else "3"))
 LAYOUT = os.environ.get("LAYOUT", "2")
-PAUSE_S = (40, 120)  # between two kills; a filing takes about a minute
+# The shortest and longest pause between two kills of a robot. A filing takes about a minute.
+PAUSE_S = (40, 120)
 SITE, LOANS_A_SUIT, DAYS = "法院立案网站", 12, timedelta(days=660)
 LOGINS = ["91370000YT001", "91370000YT002"]
 # The faults that the filing website simulates. Submissions are accepted without a response, half
@@ -32,7 +33,7 @@ FAULTS = [{"do": "supplement", "system": "filing", "at": "clerk", "skip": 1, "ti
           {"do": "slow", "system": "filing", "at": "/my", "seconds": 6, "skip": 4, "times": 2}]
 
 
-class Site:
+class CourtFilingSite:
     """The sandbox's filing website, with access to its true state."""
 
     def __init__(self, folder, data):
@@ -48,13 +49,13 @@ class Site:
                  LAYOUT, "--data", data, "--state", self.state, "--behaviour", behaviour],
                 env={**os.environ, "SANDBOX_CAPTCHA": "1"}, stdout=subprocess.DEVNULL, stderr=log)
 
-    def truth(self):
+    def internal_state(self):
         """Returns the simulated website's internal state, against which tests check the robots'
         work."""
         with urllib.request.urlopen(f"http://127.0.0.1:{self.port}/_truth") as answer:
             return json.load(answer)
 
-    def texts(self):
+    def submitted_document_texts(self):
         """Returns {receipt number: the text of the submitted documents}."""
         with closing(sqlite3.connect(self.state / "state.db")) as db:
             filings = [json.loads(row[0]) for row in db.execute(
@@ -63,11 +64,11 @@ class Site:
             ["pdftotext", self.state / f"uploads/{file['id']}.pdf", "-"], capture_output=True,
             check=True, encoding="utf-8").stdout for file in f["files"]) for f in filings}
 
-    def captcha(self):
+    def latest_captcha(self):
         return (self.state / "captcha.txt").read_text(encoding="utf-8").strip()
 
 
-class Robots:
+class RobotProcesses:
     """Two robots. Each runs with its browsers in a separate process group."""
 
     def __init__(self, folder, socket):
@@ -88,9 +89,9 @@ class Robots:
         os.killpg(child.pid, signal.SIGKILL)
         child.wait()
 
-    def kill_at_random(self, over):
+    def restart_robots_at_random(self, stop_event):
         rng, kills = random.Random(SEED), 0
-        while not over.wait(rng.uniform(*PAUSE_S)):
+        while not stop_event.wait(rng.uniform(*PAUSE_S)):
             name = rng.choice(sorted(self.running))
             self.kill(name)
             self.start(name)
@@ -98,28 +99,28 @@ class Robots:
         print(f"     robots killed: {kills}", flush=True)
 
 
-def robot_command(desk, *arguments, user="yu"):
-    return run_with_input(PASSWORDS[user], "robot", *arguments, "--user", user, "--socket",
+def run_robot_command(desk, *arguments, user="yu"):
+    return run_with_stdin(PASSWORDS[user], "robot", *arguments, "--user", user, "--socket",
                           desk.chain.socket)
 
 
-def tasks_of(desk):
-    return json.loads(robot_command(desk, "tasks", "--json").stdout)["tasks"]
+def list_robot_tasks(desk):
+    return json.loads(run_robot_command(desk, "tasks", "--json").stdout)["tasks"]
 
 
-def answer_captchas(desk, site, over):
-    """Answers the robots' captcha questions with the site's latest captcha until `over` is set. If
-    that captcha was another robot's, the robot asks again."""
+def answer_captchas(desk, site, stop_event):
+    """Answers the robots' captcha questions with the site's latest captcha until `stop_event` is
+    set. If that captcha was another robot's, the robot asks again."""
     answered = set()
-    while not over.wait(0.7):
-        told = robot_command(desk, "tasks", "--json")
-        questions = json.loads(told.stdout)["questions"] if told.returncode == 0 else []
+    while not stop_event.wait(0.7):
+        result = run_robot_command(desk, "tasks", "--json")
+        questions = json.loads(result.stdout)["questions"] if result.returncode == 0 else []
         for number in {q["question"] for q in questions} - answered:
             answered.add(number)
-            robot_command(desk, "reply", str(number), site.captcha())
+            run_robot_command(desk, "reply", str(number), site.latest_captcha())
 
 
-def set_up_site(desk, site):
+def register_site_accounts(desk, site):
     account = desk.chain.folder / "site.account"
     for name in LOGINS:
         account.write_text(f"地址: http://127.0.0.1:{site.port}/wsla/\n用户: {name}\n"
@@ -129,23 +130,23 @@ def set_up_site(desk, site):
                         account, "--socket", desk.chain.socket], check=True)
 
 
-def permit(desk, *arguments):
+def set_site_permission(desk, *arguments):
     subprocess.run([PROGRAM, "robot", "permission", SITE, "--by", "test", "--socket",
                     desk.chain.socket, *arguments], check=True)
 
 
-def filings(desk):
+def filings_by_reference(desk):
     _, answer = desk.ask("yu", "status")
     return {f["reference"]: f for suit in answer["suits"] for f in suit["filings"]}
 
 
-def draft_all(desk):
+def draft_and_approve_suits(desk):
     """Drafts all suits, approves the first SUITS of them, and returns their references."""
     _, answer = desk.ask("yu", "draft", "--all")  # some loans are not due yet
     references = sorted(d["reference"] for d in answer["drafts"] if d["outcome"] == "drafted")
     for reference in references[:SUITS]:
-        status, said = desk.ask("feng", "approve", reference, "--confirm")
-        assert status == 0, said
+        status, approval = desk.ask("feng", "approve", reference, "--confirm")
+        assert status == 0, approval
     return references[:SUITS]
 
 

@@ -13,8 +13,8 @@ import urllib.request
 from argparse import Namespace
 from pathlib import Path
 
-from support.loans.fixtures import write_portfolio
-from support.robots.mapped_browser import make_mapped_browser
+from support.loans.generated_loans import write_loan_portfolio
+from support.robots.loopback_browser import write_chromium_wrapper
 from support.waiting import until
 
 from oldsystems.app import App
@@ -44,25 +44,26 @@ QUICK = {
 }
 
 
-def make_data(folder, loans):
-    return write_portfolio(folder, loans, "--end", "2026-12-20", "--start", "2025-03-01",
-                           "--fresh", "0")
+def write_sandbox_loans(folder, loans):
+    return write_loan_portfolio(folder, loans, "--end", "2026-12-20", "--start", "2025-03-01",
+                                "--fresh", "0")
 
 
 class LegacySystems:
-    """Runs the sandbox as a separate process. `app` is an in-process copy that supplies the
-    expected data. `habits` is {name: value} as in sandbox/oldsystems/habits.py. `host` is the name
-    that the robot uses: any name in .test works, but `robot run` files suits only at 127.0.0.1."""
+    """Runs the simulated legacy websites of sandbox/ as a separate process. `app` is an in-process
+    copy that supplies the expected data. `habits` selects the sites' quirks, as {name: value} from
+    sandbox/oldsystems/habits.py. `host` is the host name that the robot uses: any name in .test
+    works, but `robot run` files suits only at 127.0.0.1."""
 
-    clerk = None  # the Clerk (robots/simulated_clerk.py) who answers `robot learn`
+    clerk = None  # the SimulatedClerk who answers the questions of `guzheng robot learn`
 
     def __init__(self, data, layout, port, behaviour=None, habits=None, host="127.0.0.1"):
         self.folder = Path(tempfile.mkdtemp(prefix="guzheng-robot-"))
         self.layout, self.port, self.runs = str(layout), port, 0
         self.habits, self.host = habits or {}, host
-        self.browser = make_mapped_browser(self.folder)
+        self.browser = write_chromium_wrapper(self.folder)
         self.behaviour = self.folder / "behaviour.json"
-        self.behave(*(behaviour or []))
+        self.set_faults_and_settings(*(behaviour or []))
         self.app = App(
             Namespace(
                 data=data,
@@ -96,7 +97,7 @@ class LegacySystems:
                 stderr=log,
                 env={**os.environ, "SANDBOX_CAPTCHA": "1"},
             )
-        until(lambda: self.truth() is not None or self.process.poll() is not None)
+        until(lambda: self.internal_state() is not None or self.process.poll() is not None)
         if self.process.poll() is not None:
             sys.exit((self.folder / "sandbox.log").read_text("utf-8"))
 
@@ -109,14 +110,14 @@ class LegacySystems:
         if kind is None and not os.environ.get("KEEP"):
             atexit.register(shutil.rmtree, self.folder, ignore_errors=True)
 
-    def behave(self, *faults, **settings):
+    def set_faults_and_settings(self, *faults, **settings):
         """Sets the sandbox's faults and settings, which apply from its next response."""
         settings = QUICK | {"habits": self.habits} | settings
         self.behaviour.write_text(
             json.dumps({"settings": settings, "faults": list(faults)}, ensure_ascii=False), "utf-8"
         )
 
-    def truth(self):
+    def internal_state(self):
         try:
             with urllib.request.urlopen(
                 f"http://127.0.0.1:{self.port}/_truth?acts=1", timeout=5
@@ -125,7 +126,7 @@ class LegacySystems:
         except OSError:
             return None
 
-    def account(self, flow):
+    def write_account_file(self, flow):
         path, account = ACCOUNTS[flow]
         file = self.folder / f"{flow}.account"
         file.touch(0o600)
@@ -141,7 +142,7 @@ class LegacySystems:
     def start(self, flow, values, *more, file=None, command="run"):
         """Starts a robot process, whose questions (captchas) are answered automatically."""
         self.runs += 1
-        return Robot(
+        return RobotRun(
             self,
             [
                 PROGRAM,
@@ -149,9 +150,9 @@ class LegacySystems:
                 command,
                 file or ROOT / f"flows/{flow}.yaml",
                 "--account",
-                self.account(flow),
+                self.write_account_file(flow),
                 "--values",
-                self.write(values),
+                self.write_values_file(values),
                 "--words",
                 ROOT / "flows/words.yaml",
                 "--folder",
@@ -161,16 +162,16 @@ class LegacySystems:
             ],
         )
 
-    def write(self, values):
+    def write_values_file(self, values):
         path = self.folder / f"values{self.runs}.json"
         path.write_text(json.dumps(values, ensure_ascii=False), "utf-8")
         return path
 
     def run(self, flow, values, *more, **options):
-        return self.start(flow, values, *more, **options).end()
+        return self.start(flow, values, *more, **options).wait_for_result()
 
 
-class Robot:
+class RobotRun:
     def __init__(self, world, command):
         self.world, self.told, self.begun = world, [], time.monotonic()
         self.folder = world.folder / f"run{world.runs}"
@@ -182,13 +183,13 @@ class Robot:
             stderr=subprocess.PIPE,
             encoding="utf-8",
         )
-        self.listener = threading.Thread(target=self.listen, daemon=True)
+        self.listener = threading.Thread(target=self.answer_questions, daemon=True)
         self.listener.start()
 
-    def listen(self):
+    def answer_questions(self):
         for line in self.process.stderr:
             self.told.append(line)
-            if self.world.clerk and (answer := self.world.clerk.hear(line)):
+            if self.world.clerk and (answer := self.world.clerk.answer_output_line(line)):
                 self.process.stdin.write(answer)
                 self.process.stdin.flush()
             if line.startswith("问："):
@@ -197,12 +198,12 @@ class Robot:
                 self.process.stdin.flush()
         self.seconds = time.monotonic() - self.begun
 
-    def wait_for(self, step):
+    def wait_for_step(self, step):
         """Waits until the robot has reported the named step or has exited."""
         until(lambda: any(f" {step} " in line for line in self.told)
               or self.process.poll() is not None, seconds=600)
 
-    def end(self, timeout=240):
+    def wait_for_result(self, timeout=240):
         try:
             text = self.process.stdout.read()
             self.status = self.process.wait(timeout)
@@ -218,16 +219,16 @@ class Robot:
 # --- The data that the robot should collect -------------------------------------------------------
 
 
-def yuan(fen):
+def format_yuan(fen):
     return f"{'-' if fen < 0 else ''}{abs(fen) // 100}.{abs(fen) % 100:02d}"
 
 
-def percent(text):
+def format_percent(text):
     return f"{float(text):.4f}".rstrip("0").rstrip(".")
 
 
-def expected_ledger(ledger, number):
-    loan = ledger.loans[number]
+def expected_ledger_values(ledger, contract_no):
+    loan = ledger.loans[contract_no]
     people = loan["parties"]
     contract = {
         "合同编号": loan["no"],
@@ -241,10 +242,10 @@ def expected_ledger(ledger, number):
         "地址": people[0]["address"],
         "产品": loan["product"],
         "用途": loan["purpose"],
-        "合同金额": yuan(loan["amount"]),
-        "贷款余额": yuan(loan["balance"]),
-        "年利率": percent(loan["rate"]),
-        "罚息年利率": percent(loan["penalty_rate"]),
+        "合同金额": format_yuan(loan["amount"]),
+        "贷款余额": format_yuan(loan["balance"]),
+        "年利率": format_percent(loan["rate"]),
+        "罚息年利率": format_percent(loan["penalty_rate"]),
         "计息年天数": str(loan["base"]),
         "复利": loan["compound"],
         "还款方式": loan["method"],
@@ -252,10 +253,10 @@ def expected_ledger(ledger, number):
         "到期日": loan["end"][:10],
         "担保方式": "保证" if loan["guarantor"] else "信用",
         "保证人": loan["guarantor"],
-        "逾期本金": yuan(loan["overdue"]),
-        "欠息": yuan(loan["interest_due"]),
-        "应收罚息": yuan(loan["penalty_due"]),
-        "应收复利": yuan(loan["compound_due"]),
+        "逾期本金": format_yuan(loan["overdue"]),
+        "欠息": format_yuan(loan["interest_due"]),
+        "应收罚息": format_yuan(loan["penalty_due"]),
+        "应收复利": format_yuan(loan["compound_due"]),
         "逾期日期": loan["since"][:10],
         "贷款状态": ledger.status(loan),
     }
@@ -266,8 +267,8 @@ def expected_ledger(ledger, number):
                 "借据编号": n["no"],
                 "发放日": n["at"][:10],
                 "借据到期日": n["end"][:10],
-                "借据金额": yuan(n["amount"]),
-                "借据余额": yuan(n["balance"]),
+                "借据金额": format_yuan(n["amount"]),
+                "借据余额": format_yuan(n["balance"]),
             }
             for n in loan["notes"]
         ],
@@ -276,11 +277,11 @@ def expected_ledger(ledger, number):
                 "还款日期": p["at"][:10],
                 "借据编号": n["no"],
                 "交易类型": "冲正" if p.get("reversed") else "还款",
-                "还本": yuan(p["principal"]),
-                "还息": yuan(p["interest"]),
-                "还罚息": yuan(p["penalty"]),
-                "还复利": yuan(p["compound"]),
-                "还后余额": yuan(p["balance"]),
+                "还本": format_yuan(p["principal"]),
+                "还息": format_yuan(p["interest"]),
+                "还罚息": format_yuan(p["penalty"]),
+                "还复利": format_yuan(p["compound"]),
+                "还后余额": format_yuan(p["balance"]),
                 "流水号": p["serial"],
             }
             for n in loan["notes"]
@@ -309,7 +310,7 @@ def expected_ledger(ledger, number):
     }
 
 
-def expected_customers(customer, number):
+def expected_customer_values(customer_system, contract_no):
     """Returns the customer system's data on each party of the loan, keyed by name."""
     return {
         c["name"]: {
@@ -320,30 +321,31 @@ def expected_customers(customer, number):
             "民族": c["people"],
             "地址": sorted((a["a_text"], a["a_on"], a["a_state"]) for a in c["addresses"]),
         }
-        for c in customer.customers.values()
-        if c["loan"] == number
+        for c in customer_system.customers.values()
+        if c["loan"] == contract_no
     }
 
 
-def compare(found, wanted, at=""):
+def list_differences(found, wanted, path=""):
     """Returns one line for each difference, with the found and the wanted value."""
     if isinstance(wanted, dict) and isinstance(found, dict):
-        return [line for k, v in wanted.items() for line in compare(found.get(k), v, f"{at}.{k}")]
+        return [line for k, v in wanted.items()
+                for line in list_differences(found.get(k), v, f"{path}.{k}")]
     if isinstance(wanted, list) and isinstance(found, list) and len(found) == len(wanted):
 
-        def by(row):
+        def sort_key(row):
             return json.dumps(row, sort_keys=True, ensure_ascii=False)
 
         return [
             line
             for n, (a, b) in enumerate(
-                zip(sorted(found, key=by), sorted(wanted, key=by), strict=True)
+                zip(sorted(found, key=sort_key), sorted(wanted, key=sort_key), strict=True)
             )
-            for line in compare(a, b, f"{at}[{n}]")
+            for line in list_differences(a, b, f"{path}[{n}]")
         ]
     if isinstance(wanted, list):
-        return [f"{at}: {len(found or [])} rows, not {len(wanted)}"]
-    return [] if found == wanted else [f"{at}: {found!r}, not {wanted!r}"]
+        return [f"{path}: {len(found or [])} rows, not {len(wanted)}"]
+    return [] if found == wanted else [f"{path}: {found!r}, not {wanted!r}"]
 
 
 # --- A suit to file -------------------------------------------------------------------------------
@@ -351,16 +353,16 @@ def compare(found, wanted, at=""):
 SLOTS = ["起诉状", "主体材料", "委托材料", "证据材料", "送达地址确认书"]
 
 
-def is_rare(name):
+def has_rare_characters(name):
     return any(not "\u4e00" <= c <= "\u9fa5" for c in name)
 
 
-def defendant_of(party):
+def defendant_form_values(party):
     if party["role"] in ("小微企业", "个体工商户"):
         return {
             "当事人类型": "法人",
             "被告名称": party["name"],
-            "生僻字": "是" if is_rare(party["name"]) else "",
+            "生僻字": "是" if has_rare_characters(party["name"]) else "",
             "被告信用代码": party["credit_code"],
             "被告性质": "有限责任公司",
             "被告负责人": party["head"],
@@ -370,7 +372,7 @@ def defendant_of(party):
     return {
         "当事人类型": "自然人",
         "被告名称": party["name"],
-        "生僻字": "是" if is_rare(party["name"]) else "",
+        "生僻字": "是" if has_rare_characters(party["name"]) else "",
         "性别": party["sex"],
         "出生日期": party["birth"],
         "民族": party["people"],
@@ -381,17 +383,17 @@ def defendant_of(party):
     }
 
 
-def application(loan, folder):
+def filing_form_values(loan, folder):
     """Returns every value that a court's site may ask for. The documents are dummy PDFs."""
     folder.mkdir(parents=True, exist_ok=True)
     for slot in SLOTS:
         (folder / f"{slot}.pdf").write_bytes(b"%PDF-1.4\n% " + slot.encode() + b"\n%%EOF\n")
-    defendants = [defendant_of(party) for party in loan["parties"]]
+    defendants = [defendant_form_values(party) for party in loan["parties"]]
     return {
         "受理法院": "云汀市青棠区人民法院",
         "案件类型": "民事一审",
         "案由": "金融借款合同纠纷",
-        "标的额": yuan(loan["balance"] + loan["interest_due"]),
+        "标的额": format_yuan(loan["balance"] + loan["interest_due"]),
         "诉前调解": "同意",
         "电子送达": "同意",
         "原告名称": "鲁商示范银行股份有限公司云汀分行",
@@ -406,7 +408,8 @@ def application(loan, folder):
         "代理人身份证号": "379999198501010039",
         "代理人电话": "15400000002",
         "代理权限": "特别授权",
-        "诉讼请求": f"1. 判令被告偿还借款本金{yuan(loan['balance'])}元；2. 诉讼费用由被告负担。",
+        "诉讼请求": f"1. 判令被告偿还借款本金{format_yuan(loan['balance'])}元；"
+                "2. 诉讼费用由被告负担。",
         "事实与理由": f"被告与原告签订借款合同(编号{loan['no']})，被告未按约还款。",
         "被告名单": "、".join(one["被告名称"] for one in defendants),
         "被告": defendants,

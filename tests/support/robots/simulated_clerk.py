@@ -49,51 +49,54 @@ CHOICE = re.compile(r" *(\d+)  ([^\t\n]+)")
 SHOWN = 9
 
 
-def normalise(word):
-    return re.sub(r"[(（][元%‰][)）]|\W", "", word)
+def normalise_label(label):
+    return re.sub(r"[(（][元%‰][)）]|\W", "", label)
 
 
-def labels_of(layout, system):
-    """Returns {name in the flows: the set of this layout's labels for it}."""
-    lay = json.loads((Path(layout) / f"{system}.json").read_text("utf-8"))
-    labels = lay["labels"] | {f"slot_{s['key']}": s["label"] for s in lay.get("slots", [])}
+def labels_by_flow_name(layout, system):
+    """Maps each field name that the robots' flows use to the set of labels that this layout shows
+    for the field."""
+    definition = json.loads((Path(layout) / f"{system}.json").read_text("utf-8"))
+    labels = definition["labels"] | {f"slot_{s['key']}": s["label"]
+                                     for s in definition.get("slots", [])}
     if system == "ledger":
-        entries = {path: word for _, group in lay["menu"] for word, path in group}
-        labels |= {f"menu_{key}": entries[lay["paths"][key]] for key in ("codes", "list")}
+        entries = {path: word for _, group in definition["menu"] for word, path in group}
+        labels |= {f"menu_{key}": entries[definition["paths"][key]] for key in ("codes", "list")}
     pairs = (pair.split("=") for pair in FIELDS[system].split())
-    return {name: {normalise(labels[key]) for key in keys.split(",")} for name, keys in pairs}
+    return {name: {normalise_label(labels[key]) for key in keys.split(",")} for name, keys in pairs}
 
 
-class Clerk:
+class SimulatedClerk:
     """A simulated clerk who teaches a robot a site's labels by choosing from lists. `places`
     records the position, from 1, of each right choice."""
 
     def __init__(self, layout, system):
-        self.words, self.places, self.declined = labels_of(layout, system), [], 0
+        self.words, self.places, self.declined = labels_by_flow_name(layout, system), [], 0
         self.subject, self.is_of_box, self.choices = None, False, []
 
-    def hear(self, line):
-        """Reads a line of output. Returns the answer if the line ends a question, else None."""
+    def answer_output_line(self, line):
+        """Reads one line that `guzheng robot learn` has printed. Returns the clerk's answer if the
+        line ends a question, else None."""
         if asked := QUESTION.match(line):
             self.subject, self.is_of_box, self.choices = asked[2], bool(asked[1]), []
         elif self.subject and (choice := CHOICE.match(line)):
             self.choices.append(choice[2])
         elif line.startswith("请选择："):
-            return self.choose(has_more="m 列出全部" in line)
+            return self.choose_matching_label(has_more_choices="m 列出全部" in line)
         return None
 
-    def choose(self, has_more):
+    def choose_matching_label(self, has_more_choices):
         subject, self.subject = self.subject, None
         for place, choice in enumerate(self.choices, 1):
             name, word = (choice, subject) if self.is_of_box else (subject, choice)
-            if normalise(word) in self.words.get(name, ()):
+            if normalise_label(word) in self.words.get(name, ()):
                 self.places.append(place)
                 return f"{place}\n"
-        self.declined += not has_more
-        return "m\n" if has_more else "0\n"
+        self.declined += not has_more_choices
+        return "m\n" if has_more_choices else "0\n"
 
 
-def statistics(clerks):
+def choice_statistics(clerks):
     places = [place for clerk in clerks for place in clerk.places]
     return {
         "lacking": len(places),

@@ -29,7 +29,7 @@ def password_of(name):
     return f"目录 (secret) of *{name}*"
 
 
-def make_certificate(folder, name, host="IP:127.0.0.1"):
+def make_self_signed_certificate(folder, name, host="IP:127.0.0.1"):
     """Returns the path of a self-signed certificate. Its key has the suffix .key."""
     path = folder / f"{name}.pem"
     subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt",
@@ -39,12 +39,12 @@ def make_certificate(folder, name, host="IP:127.0.0.1"):
     return path
 
 
-def entry(name, uid, password):
+def ldif_entry(name, uid, password):
     return (f"dn: {name}\nobjectClass: person\nobjectClass: uidObject\nsn: x\ncn: x\nuid: {uid}\n"
             f"userPassword: {password}\n\n")
 
 
-class Directory:
+class LdapServer:
     """A test LDAP server. The name `twin` has two entries, and referrals lead to
     `referred_port`."""
 
@@ -54,13 +54,13 @@ class Directory:
         self.start_tls_url = f"ldap://127.0.0.1:{self.port + 1}"
         self.referred_port = self.port + 2
         folder.mkdir()
-        self.roots = make_certificate(folder, "server")
+        self.roots = make_self_signed_certificate(folder, "server")
         entries = ("dn: dc=bank\nobjectClass: domain\n\n"
                    f"dn: {PEOPLE}\nobjectClass: organizationalUnit\n\n"
-                   + entry(SEARCH_USER, "-", SEARCH_PASSWORD)
-                   + entry(f"cn=twin,{PEOPLE}", "twin", password_of("twin"))
-                   + "".join(entry(f"uid={n},{PEOPLE}", n, password_of(n)) for n in names))
-        subprocess.run(["/usr/sbin/slapadd", "-f", self.write_settings(self.roots)],
+                   + ldif_entry(SEARCH_USER, "-", SEARCH_PASSWORD)
+                   + ldif_entry(f"cn=twin,{PEOPLE}", "twin", password_of("twin"))
+                   + "".join(ldif_entry(f"uid={n},{PEOPLE}", n, password_of(n)) for n in names))
+        subprocess.run(["/usr/sbin/slapadd", "-f", self.write_slapd_config(self.roots)],
                        input=entries.encode(), check=True)
 
     def __enter__(self):
@@ -70,21 +70,22 @@ class Directory:
     def __exit__(self, kind, value, trace):
         self.stop()
 
-    def write_settings(self, certificate, more=""):
-        tls = certificate and (f"TLSCertificateFile {certificate}\n{more}\n"
+    def write_slapd_config(self, certificate, extra_tls_settings=""):
+        tls = certificate and (f"TLSCertificateFile {certificate}\n{extra_tls_settings}\n"
                                f"TLSCertificateKeyFile {certificate.with_suffix('.key')}")
         path = self.folder / "slapd.conf"
         path.write_text(SETTINGS.format(tls=tls or "", folder=self.folder,
                                         referred_port=self.referred_port))
         return path
 
-    def start(self, certificate, more=""):
+    def start(self, certificate, extra_tls_settings=""):
         """Starts or restarts the server. Without a certificate it offers no TLS."""
         self.stop()
         urls = f"{self.tls_url} {self.start_tls_url}" if certificate else self.start_tls_url
         with (self.folder / "log").open("ab") as log:
-            self.child = subprocess.Popen(["/usr/sbin/slapd", "-d", "stats", "-h", urls, "-f",
-                                           self.write_settings(certificate, more)], stderr=log)
+            self.child = subprocess.Popen(
+                ["/usr/sbin/slapd", "-d", "stats", "-h", urls, "-f",
+                 self.write_slapd_config(certificate, extra_tls_settings)], stderr=log)
         until(lambda: is_listening(self.port + 1) or self.child.poll() is not None)
         assert self.child.poll() is None, self.log()
 
@@ -96,7 +97,7 @@ class Directory:
     def log(self):
         return (self.folder / "log").read_text(errors="replace")
 
-    def binds(self):
+    def bound_user_names(self):
         """The names of all binds so far, except the search account's."""
         return [name for name in re.findall(r'BIND dn="(.*)" method', self.log())
                 if name != SEARCH_USER]

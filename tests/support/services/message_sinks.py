@@ -20,23 +20,23 @@ MAIL_PASSWORD, CHAT_TOKEN, CHAT_SECRET = "mail-word-4711", "hook-token-0815", "S
 logging.getLogger("mail.log").setLevel(logging.CRITICAL)
 
 
-def write_secret(path, text):
+def write_secret_file(path, text):
     path.write_text(text + "\n", encoding="ascii")
     path.chmod(0o600)
 
 
-def make_tls(folder, name="IP:127.0.0.1"):
+def make_tls_context(folder, subject_alt_name="IP:127.0.0.1"):
     """Returns the servers' TLS context, and writes its certificate to folder/sink.pem."""
     subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt",
                     "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=sink", "-addext",
-                    f"subjectAltName={name}", "-keyout", folder / "sink.key", "-out",
+                    f"subjectAltName={subject_alt_name}", "-keyout", folder / "sink.key", "-out",
                     folder / "sink.pem"], check=True, capture_output=True)
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(folder / "sink.pem", folder / "sink.key")
     return context
 
 
-class MailSink:
+class MockMailServer:
     """A mock mail server. With `tls` it requires STARTTLS and a sign-in; otherwise it accepts any
     mail."""
 
@@ -45,11 +45,13 @@ class MailSink:
         self.port = free_ports(1)
         Controller(self, hostname="127.0.0.1", port=self.port, tls_context=tls,
                    require_starttls=bool(tls), auth_required=bool(tls), auth_require_tls=bool(tls),
-                   authenticator=self.sign_in, server_hostname="sink", ready_timeout=60).start()
+                   authenticator=self.authenticate, server_hostname="sink",
+                   ready_timeout=60).start()
 
-    def sign_in(self, _server, _session, _envelope, _mechanism, given):
+    def authenticate(self, _server, _session, _envelope, _mechanism, credentials):
         self.sign_ins += 1
-        return AuthResult(success=given == (b"guzheng", MAIL_PASSWORD.encode()), handled=False)
+        return AuthResult(success=credentials == (b"guzheng", MAIL_PASSWORD.encode()),
+                          handled=False)
 
     async def handle_RCPT(self, _server, _session, envelope, address, _options):  # noqa: N802
         if address in self.refused:
@@ -64,20 +66,20 @@ class MailSink:
         return "250 OK"
 
 
-def signature(key, text):
+def hmac_signature(key, text):
     return base64.b64encode(hmac.digest(key.encode(), text.encode(), "sha256")).decode()
 
 
-class ChatRequest(http.server.BaseHTTPRequestHandler):
+class ChatWebhookHandler(http.server.BaseHTTPRequestHandler):
     """Handles a chat webhook request. The path selects the chat service to mimic. Like the real
     services, the handler reports errors in the body of an HTTP 200 response."""
 
-    def text_of(self, kind, query, body):
+    def verified_text(self, kind, query, body):
         """Returns the message's text, or None if its signature is wrong."""
         if kind == "feishu":
-            wanted = signature(f"{body['timestamp']}\n{CHAT_SECRET}", "")
+            wanted = hmac_signature(f"{body['timestamp']}\n{CHAT_SECRET}", "")
             return body["content"][body["msg_type"]] if body["sign"] == wanted else None
-        if kind == "dingtalk" and query["sign"] != signature(
+        if kind == "dingtalk" and query["sign"] != hmac_signature(
                 CHAT_SECRET, f"{query['timestamp']}\n{CHAT_SECRET}"):
             return None
         return body[body["msgtype"]]["content"]
@@ -86,7 +88,7 @@ class ChatRequest(http.server.BaseHTTPRequestHandler):
         url = urllib.parse.urlsplit(self.path)
         kind, query = url.path[1:], dict(urllib.parse.parse_qsl(url.query))
         body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-        text = self.text_of(kind, query, body)
+        text = self.verified_text(kind, query, body)
         busy = self.server.busy_code(text)
         is_taken = (text and len(text.encode()) <= 2048 and query["key"] == CHAT_TOKEN
                     and not self.server.refuses and not busy)
@@ -103,9 +105,9 @@ class ChatRequest(http.server.BaseHTTPRequestHandler):
         pass
 
 
-class ChatSink(http.server.ThreadingHTTPServer):
+class MockChatServer(http.server.ThreadingHTTPServer):
     def __init__(self, tls=None):
-        super().__init__(("127.0.0.1", 0), ChatRequest)
+        super().__init__(("127.0.0.1", 0), ChatWebhookHandler)
         self.texts, self.refuses, self.scheme = [], False, "https" if tls else "http"
         self.busy_code = lambda _: None  # maps a text to a "busy" error code, or None
         if tls:

@@ -19,12 +19,12 @@ NGINX = shutil.which("nginx") or "/usr/sbin/nginx"
 OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
 
-def manual_block(language, word):
+def manual_code_block(language, containing):
     blocks = re.findall(rf"```{language}\n(.*?)```", MANUAL, re.S)
-    return textwrap.dedent(next(block for block in blocks if word in block))
+    return textwrap.dedent(next(block for block in blocks if containing in block))
 
 
-class Prometheus:
+class PrometheusServer:
     """Runs Prometheus for a test. `ports` maps each role to the metrics ports of its processes."""
 
     def __init__(self, folder, ports):
@@ -41,7 +41,7 @@ class Prometheus:
         (folder / "prometheus.yml").write_text(yaml.safe_dump(config))
         (folder / config["rule_files"][0]).write_text(
             run("alarm", "rules", "--job", self.job).stdout, "utf-8")
-        server = manual_block("nginx", "/metrics").replace("10.0.0.9", "127.0.0.1")
+        server = manual_code_block("nginx", "/metrics").replace("10.0.0.9", "127.0.0.1")
         servers = "".join(
             server.replace("listen 19200", f"listen 127.0.0.1:{gateway}")
             .replace(":19100", f":{port}") for port, gateway in self.gateways.items())
@@ -75,6 +75,7 @@ class Prometheus:
             with OPENER.open(f"http://127.0.0.1:{self.port}/api/v1/query?{words}") as answer:
                 result = json.load(answer)["data"]["result"]
         except urllib.error.HTTPError as refusal:
-            assert refusal.code == 503, (expression, refusal.read())  # It is still starting.
+            # Prometheus responds with 503 while it is starting.
+            assert refusal.code == 503, (expression, refusal.read())
             return []
         return [(series["metric"], float(series["value"][1])) for series in result]

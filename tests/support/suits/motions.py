@@ -9,54 +9,56 @@ from support.waiting import until
 WAIT_S = 90
 
 
-class Staff(PageClient):
+class BankStaffClient(PageClient):
     """A signed-in client of the bank's page API."""
 
     def __init__(self, port: int, user: str, password: str) -> None:
         super().__init__(port)
-        self.must("session", {"user": user, "password": password})
+        self.must_send("session", {"user": user, "password": password})
 
     def send(self, path: str, body: Any = None, **files: bytes) -> tuple[int, Any]:
         """Returns (status, decoded JSON or raw bytes)."""
         return self.call("POST" if body else "GET", path, body,
                          {f"{key}/1": (None, file) for key, file in files.items()})
 
-    def must(self, path: str, body: Any = None, **files: bytes) -> Any:
+    def must_send(self, path: str, body: Any = None, **files: bytes) -> Any:
         """Sends a request that must succeed. Retries on 503, while records await cosigning."""
         answer = until(lambda: self.send(path, body, **files), lambda got: got[0] != 503)
         assert answer[0] == 200, (path, body, answer)
         return answer[1]
 
 
-def path_of(motion: Any) -> str:
+def motion_api_path(motion: Any) -> str:
     return f"suits/{motion['suit']}/motions/{motion['reference']}"
 
 
-def draft(officer: Staff, suit: str, kind: str, **answers: str) -> Any:
+def draft(officer: BankStaffClient, suit: str, kind: str, **answers: str) -> Any:
     """Drafts a motion. Fields that are not in `answers` keep the form's defaults."""
-    offer = next(o for o in officer.must(f"suits/{suit}/motions")["offers"] if o["kind"] == kind)
+    offer = next(o
+                 for o in officer.must_send(f"suits/{suit}/motions")["offers"] if o["kind"] == kind)
     assert "act" in offer, offer
     known = {f["key"]: f["known"] for f in offer["act"].get("fields", []) if "known" in f}
-    return officer.must(f"suits/{suit}/motions",
-                        {**known, **answers, "act": "draft", "kind": kind})["motion"]
+    return officer.must_send(f"suits/{suit}/motions",
+                             {**known, **answers, "act": "draft", "kind": kind})["motion"]
 
 
-def act(who: Staff, motion: Any, name: str, **said: Any) -> Any:
+def act(who: BankStaffClient, motion: Any, name: str, **fields: Any) -> Any:
     """Performs an action and returns the updated motion. Values of type bytes are sent as files."""
-    files = {key: said.pop(key) for key in list(said) if isinstance(said[key], bytes)}
-    return who.must(path_of(motion), {**said, "act": name, "version": motion["version"]},
-                    **files)["motion"]
+    files = {key: fields.pop(key) for key in list(fields) if isinstance(fields[key], bytes)}
+    return who.must_send(motion_api_path(motion),
+                         {**fields, "act": name, "version": motion["version"]}, **files)["motion"]
 
 
-def approve(officer: Staff, reviewer: Staff, motion: Any) -> Any:
+def approve(officer: BankStaffClient, reviewer: BankStaffClient, motion: Any) -> Any:
     return act(reviewer, act(officer, motion, "submit"), "approve")
 
 
-def wait(who: Staff, motion: Any, is_reached: Callable[[Any], Any]) -> Any:
-    return until(lambda: who.must(path_of(motion)), is_reached)
+def wait(who: BankStaffClient, motion: Any, is_reached: Callable[[Any], Any]) -> Any:
+    return until(lambda: who.must_send(motion_api_path(motion)), is_reached)
 
 
-def file(officer: Staff, reviewer: Staff, suit: str, kind: str, **answers: str) -> Any:
+def file(officer: BankStaffClient, reviewer: BankStaffClient, suit: str, kind: str,
+         **answers: str) -> Any:
     """Drafts, approves and files a motion that needs no manual sealing. Returns it once filed."""
     motion = approve(officer, reviewer, draft(officer, suit, kind, **answers))
     motion = wait(officer, motion, lambda m: m["state"] != "sending")

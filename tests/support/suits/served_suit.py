@@ -2,124 +2,128 @@
 people are invented."""
 from datetime import date, timedelta
 
-from support.bank.case_commands import Desk
-from support.case_news import tell
+from support.bank.case_commands import CaseCommands
+from support.case_system_events import report_case_event
 from support.consortium import free_ports
-from support.court.courts import Courts, approved, file_all
-from support.loans.scripted_loan import CourtStaff, Staff
-from support.party import PartyPage, Visitor
-from support.suits.defendant_phones import Phone, suit_with_guarantor
+from support.court.court_services import CourtServices, draft_and_approve_all, file_and_accept_suits
+from support.defendant_portal import DefendantClient, DefendantPortal
+from support.loans.scripted_loan import CourtStaffClient, StaffClient
+from support.suits.defendant_phone_checks import DefendantPhone, find_suit_with_guarantor
 from support.waiting import is_listening, until
 
-BANK = 1  # its place in the suit
+# The bank's participant number in the suit.
+BANK = 1
 
 
 class ServedSuit:
     """A registered suit against a borrower and a guarantor, both served, with a hearing ahead."""
 
     def __init__(self, chain):
-        self.courts, self.desk = Courts(chain), Desk(chain)
-        self.page, self.port = PartyPage(chain), free_ports(1)
+        self.courts, self.desk = CourtServices(chain), CaseCommands(chain)
+        self.page, self.port = DefendantPortal(chain), free_ports(1)
         with open(self.courts.place / "platform.yaml", "a", encoding="utf-8") as config:
             config.write(f"pages_port: {self.port}\n")
         (self.courts.loans / "behaviour.json").write_text('{"settings": {"court_step_s": 0}}')
         self.courts.start("cases")
         self.courts.start("court")
         self.desk.set_up()
-        approved(self.desk)
-        self.reference, numbers = suit_with_guarantor(self.desk)
-        status = file_all(self.desk, self.courts, [self.reference])[self.reference]
+        draft_and_approve_all(self.desk)
+        self.reference, numbers = find_suit_with_guarantor(self.desk)
+        status = file_and_accept_suits(self.desk, self.courts, [self.reference])[self.reference]
         self.number, self.case = status["case_number"], f"cases/ccb.sd/{self.reference}"
         assert until(lambda: is_listening(self.port))
-        self.move_to(status["court"])
-        self.officer = Staff(self.courts.pages_port, self.desk.config, "head", "officer")
+        self.switch_to_court(status["court"])
+        self.officer = StaffClient(self.courts.pages_port, self.desk.config, "head", "officer")
         self.officer.sign_in()
         self.today = self.officer.ask("session")["today"]
         parties = {p["number"]: p for p in self.judge.ask(f"{self.case}/defendants")["parties"]}
         guarantor = parties.pop(numbers[1])
         self.him, self.name = guarantor["place"], guarantor["name"]
         [self.other] = (borrower["place"] for borrower in parties.values())
-        self.enter("served", party=self.other)
-        tell(self.courts.case_port, self.number, "送达", on=self.today, who=self.name,
-             way="邮寄送达")
-        self.enter("hearing", on=self.day(40), time="09:00", room="第一法庭")
-        self.phone = Phone(self.desk, self.courts.pages_port, numbers[1])
-        until(lambda: (self.phone.standing() or {}).get("hearing"))
+        self.add_docket_entry("served", party=self.other)
+        report_case_event(self.courts.case_port, self.number, "送达", on=self.today, who=self.name,
+                          way="邮寄送达")
+        self.add_docket_entry("hearing", on=self.date_in_days(40), time="09:00", room="第一法庭")
+        self.phone = DefendantPhone(self.desk, self.courts.pages_port, numbers[1])
+        until(lambda: (self.phone.suit_status() or {}).get("hearing"))
         self.visitor = self.sign_in_party(self.him, guarantor["number"])
 
-    def sign_in_party(self, place, number, **members):
-        """Has the clerk issue an access code, and returns a client signed in with it as the
-        defendant, or with `agent` as the defendant's agent."""
+    def sign_in_party(self, participant_no, id_no, **members):
+        """Has the clerk issue an access code, and returns a client that has signed in with it. The
+        client is the defendant, or the defendant's agent if the keyword `agent` is given."""
         order = {"act": "hand_out", **members}
-        code = self.clerk.ask(f"{self.case}/defendants/{place}", order)["code"]
-        visitor = Visitor(self.page.port)
-        visitor.start_session(case_number=self.number, number=number, code=code)
+        code = self.clerk.ask(f"{self.case}/defendants/{participant_no}", order)["code"]
+        visitor = DefendantClient(self.page.port)
+        visitor.start_session(case_number=self.number, number=id_no, code=code)
         return visitor
 
-    def staff(self, role, court, name=None):
-        who = CourtStaff(self.port, self.courts.place / "platform.yaml",
-                         name or f"{role}{court[1:]}", role, court)
+    def add_court_staff(self, role, court, name=None):
+        who = CourtStaffClient(self.port, self.courts.place / "platform.yaml",
+                               name or f"{role}{court[1:]}", role, court)
         who.sign_in()
         return who
 
-    def move_to(self, court):
+    def switch_to_court(self, court):
         self.court = court
-        self.clerk, self.judge = self.staff("clerk", court), self.staff("judge", court)
+        self.clerk, self.judge = self.add_court_staff("clerk",
+                                                      court), self.add_court_staff("judge", court)
 
-    def judge_earlier(self, days):
-        """Makes the case system report a judgment dated `days` ago and served on the borrower that
-        day."""
-        party = self.defendant(self.other)
-        tell(self.courts.case_port, self.number, "裁判", on=self.day(-days), paper=True,
-             kind="民事判决书", days=10)
-        tell(self.courts.case_port, self.number, "裁判送达", on=self.day(-days), who=party["name"])
+    def report_backdated_judgment(self, days_ago):
+        """Makes the case system report a judgment that is dated `days_ago` days back, and was
+        served on the borrower that day."""
+        party = self.defendant_details(self.other)
+        report_case_event(self.courts.case_port, self.number, "裁判",
+                          on=self.date_in_days(-days_ago), paper=True, kind="民事判决书", days=10)
+        report_case_event(self.courts.case_port, self.number, "裁判送达",
+                          on=self.date_in_days(-days_ago), who=party["name"])
         until(lambda: any(p.get("appeal_until") for p in self.judge.ask(self.case)["parties"]))
 
-    def defendant(self, place):
-        """Returns the judge's view of the defendant with the participant number `place`."""
+    def defendant_details(self, participant_no):
+        """Returns the judge's view of the defendant with this participant number."""
         return next(p for p in self.judge.ask(f"{self.case}/defendants")["parties"]
-                    if p["place"] == place)
+                    if p["place"] == participant_no)
 
-    def day(self, ahead):
+    def date_in_days(self, ahead):
         return str(date.fromisoformat(self.today) + timedelta(ahead))
 
-    def send(self, who, code, paper=None, **members):
+    def try_add_docket_entry(self, who, code, paper=None, **members):
         return who.call("POST", f"{self.case}/docket", {"code": code, **members},
                         paper and {"paper/1": ("裁定书.pdf", paper)})
 
-    def enter(self, code, paper=None, **members):
-        status, said = self.send(self.judge, code, paper, **members)
-        assert status == 200, (code, said)
+    def add_docket_entry(self, code, paper=None, **members):
+        status, answer = self.try_add_docket_entry(self.judge, code, paper, **members)
+        assert status == 200, (code, answer)
 
-    def strike(self, code):
+    def strike_docket_entry(self, code):
         """Strikes out the newest docket entry with this code."""
         docket = self.judge.ask(self.case)["docket"]
         entry = max(i for i, e in enumerate(docket, 1) if e["code"] == code)
-        self.enter("struck", entry=entry, text="登记有误")
+        self.add_docket_entry("struck", entry=entry, text="登记有误")
 
-    def tasks(self, who):
-        return [row["next"] for row in who.ask("cases")["decide"]["rows"]
+    def pending_court_tasks(self, staff):
+        return [row["next"] for row in staff.ask("cases")["decide"]["rows"]
                 if row["reference"] == self.reference and "files" not in row]
 
-    def rulings(self):
+    def rulings_page(self):
         return self.judge.ask(f"{self.case}/rulings")
 
     def defendant_page(self):
         return self.visitor.get("suit")[1]["served"]
 
-    def opens(self, paper):
-        """Whether the defendant can download `paper` as one of the case's rulings or judgments."""
-        return any(self.visitor.get(f"suit/papers/{d['sm3']}")[1] == paper
+    def defendant_can_download(self, document):
+        """Whether the defendant can download `document` as one of the case's rulings or
+        judgments."""
+        return any(self.visitor.get(f"suit/papers/{d['sm3']}")[1] == document
                    for d in self.defendant_page()["documents"]
                    if d["slot"] in ("ruling", "judgment"))
 
-    def deadline_rows(self, who):
+    def deadlines_by_code(self, party_role):
         rows = self.officer.ask(f"suits/{self.reference}/days")["rows"]
-        return {row["code"]: row["last"] for row in rows if row["who"] == who}
+        return {row["code"]: row["last"] for row in rows if row["who"] == party_role}
 
-    def todos(self):
-        return {d["code"] for d in self.officer.todos() if d.get("suit") == self.reference}
+    def officer_todo_codes(self):
+        return {d["code"] for d in self.officer.todo_items() if d.get("suit") == self.reference}
 
-    def may_appeal(self):
+    def bank_may_appeal(self):
         offers = self.officer.ask(f"suits/{self.reference}/motions")["offers"]
         return "act" in next(offer for offer in offers if offer["kind"] == "appeal")

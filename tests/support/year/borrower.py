@@ -8,7 +8,7 @@ from support.loans.scripted_loan import ScriptedLoan
 BORROWER, GUARANTOR, BANK = "borrower", "guarantor", "bank"
 PAYING = {"on the day": 1, "late": 2, "stops": 4, "trickles": 2, "catches up": 2, "settles": 2}
 ANSWERING = {"signs": 4, "refuses": 2, "has moved": 2, "promises": 2}
-# The weights of the clerk's reactions when the to-do list shows a deadline of this loan.
+# The relative frequencies of the bank clerk's reactions to a loan's deadline on the to-do list.
 CLERK = {"writes": 4, "sues": 6, "goes to the counter": 2, "leaves a draft": 1,
          "leaves it approved": 1, "waives": 1, "nothing": 2}
 GUARANTEES = [None, None, {}, {"mode": "joint"}, {"mode": "joint", "months": 0},
@@ -25,7 +25,7 @@ def days(n):
     return timedelta(days=n)
 
 
-class Borrower(ScriptedLoan):
+class SimulatedBorrower(ScriptedLoan):
     """A simulated borrower with one loan. A third of the loans fell due three years before `year`,
     so that their limitation period ends in that year."""
 
@@ -36,9 +36,10 @@ class Borrower(ScriptedLoan):
         super().__init__(number, signed_on, 12 if self.is_old else rng.choice([6, 12, 12]),
                          rng.choice(GUARANTEES), seed)
         self.paying = "stops" if self.is_old else weighted_choice(rng, PAYING)
-        self.answering = {party: weighted_choice(rng, ANSWERING) for party in self.parties}
+        self.answering = {party: weighted_choice(rng, ANSWERING) for party in self.party_names}
         self.clerk = weighted_choice(rng, CLERK)
-        self.lacks_facts = rng.random() < 0.15  # facts that a suit needs and no record has
+        # Some loans get no litigation settings, and so lack facts that a suit needs.
+        self.lacks_facts = rng.random() < 0.15
         self.dues = [due for due, _ in self.note.schedule]
         self.stops_on = rng.choice(self.dues[-3:] if self.is_old else self.dues[1:])
         self.returns_on = max(self.stops_on, date(year, 1, 1)) + days(rng.randint(20, 250))
@@ -50,8 +51,9 @@ class Borrower(ScriptedLoan):
             self.record_event("guarantee", signed_on, party=GUARANTOR, **self.guarantee)
 
     @property
-    def parties(self):
-        """Returns {party: name}."""
+    def party_names(self):
+        """Returns the names of the borrower and of any guarantor, keyed by BORROWER and
+        GUARANTOR."""
         guarantor = {GUARANTOR: self.loan.guarantor.name} if self.loan.guarantor else {}
         return {BORROWER: self.loan.party.name, **guarantor}
 
@@ -65,7 +67,7 @@ class Borrower(ScriptedLoan):
         since = self.note.overdue_since
         return self.account + ([{"event": "missed", "on": since, "note": "note"}] if since else [])
 
-    def wants_to_pay(self, day):
+    def payment_on_day_in_fen(self, day):
         """Returns the amount in fen that the borrower pays on this day."""
         due = sum(self.note.due(day))
         if self.paying == "late" and day in self.dues and self.pays_on is None:
@@ -94,11 +96,11 @@ class Borrower(ScriptedLoan):
             if letter["result"] == "已签收" and letter["calls"]:
                 self.note.accelerate(day)
 
-    def live_until(self, today):
+    def simulate_until(self, today):
         """Simulates the remaining days before `today`."""
         while self.day < today:
             self.receive_letters(self.day)
-            if self.note.principal and (fen := self.wants_to_pay(self.day)):
+            if self.note.principal and (fen := self.payment_on_day_in_fen(self.day)):
                 self.pay(self.day, fen)
                 self.record_event("paid", self.day, note="note")
                 if self.note.principal == 0:

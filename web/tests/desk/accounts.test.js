@@ -26,7 +26,8 @@ const codeOf = (secret, ahead = 0) =>
   output(
     '/usr/bin/python3',
     '-c',
-    `from support.named import totp; print(totp('${secret}', ${Date.now() / 1000 + ahead}))`,
+    'from support.named_accounts import totp; ' +
+      `print(totp('${secret}', ${Date.now() / 1000 + ahead}))`,
   )
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 const openAccounts = async (site, name, secret) => {

@@ -8,7 +8,7 @@ from reportlab.pdfbase import cidfonts, pdfmetrics
 from reportlab.pdfgen.canvas import Canvas
 
 
-def pdf_of(*pages):
+def make_court_pdf(*pages):
     """Builds a PDF from each page's lines, with a slanted watermark and page numbers, as a court's
     case management system prints them."""
     pdfmetrics.registerFont(cidfonts.UnicodeCIDFont("STSong-Light"))
@@ -30,13 +30,13 @@ def prefilled_values(form):
     return {field["key"]: field["known"] for field in form["fields"] if "known" in field}
 
 
-def paragraphs_of(docx):
+def docx_paragraphs(docx):
     xml = zipfile.ZipFile(io.BytesIO(docx)).read("word/document.xml").decode()
     return [unescape(re.sub("<[^>]*>", "", paragraph)) for paragraph in xml.split("</w:p>")]
 
 
-def sealed_pdf(docx):
+def draft_to_pdf(docx):
     """Converts an unedited draft judgment to a PDF, breaking lines and pages at arbitrary
     places."""
-    lines = [text[at:at + 28] for text in paragraphs_of(docx) for at in range(0, len(text), 28)]
-    return pdf_of(*(lines[at:at + 22] for at in range(0, len(lines), 22)))
+    lines = [text[at:at + 28] for text in docx_paragraphs(docx) for at in range(0, len(text), 28)]
+    return make_court_pdf(*(lines[at:at + 22] for at in range(0, len(lines), 22)))

@@ -1,4 +1,4 @@
-"""A bank or platform whose rows are moved between SQLite and PostgreSQL."""
+"""A bank or court platform whose data is moved between SQLite and PostgreSQL."""
 import contextlib
 import fcntl
 import os
@@ -11,35 +11,36 @@ from support.destruction import said
 check = Checks()
 
 
-def expect(what, answer, status, *words):
-    """Checks that a finished command has this exit status and printed all the words."""
-    check(what, answer.returncode == status and all(word in said(answer) for word in words),
-          (answer.returncode, said(answer)))
+def check_command_result(description, result, status, *texts):
+    """Checks that a finished command has this exit status and printed all the `texts`."""
+    check(description, result.returncode == status and all(text in said(result) for text in texts),
+          (result.returncode, said(result)))
 
 
-class MovableDatabase:
+class DatabaseMoveSetup:
     def __init__(self, name, config, folder, server):
         self.name, self.config, self.folder, self.server = name, config, folder, server
         self.plain = config.read_text()
         self.files = [folder / f"{name}.sqlite", folder / "identity.sqlite"]
         self.note = folder / "database-engine"
 
-    def name_database(self, database):
+    def set_database_url(self, database):
         row = f"database_url: {self.server.create_database(database)}\n" if database else ""
         self.config.write_text(row + self.plain)
 
     def run(self, *words):
         return run(*words, "--config", self.config)
 
-    def move(self, to, *more):
+    def run_move_command(self, to, *options):
         """Runs `guzheng database move` to the database `to`."""
-        return self.run("database", "move", "--to", to, *more)
+        return self.run("database", "move", "--to", to, *options)
 
-    def is_refused(self, what, word):
-        """Checks that the service refuses to start, with `word` in its message."""
-        expect(f"{self.name}: no start {what}", self.run(self.name), 1, word)
+    def check_start_refused(self, situation, message_part):
+        """Checks that the service refuses to start, with `message_part` in its message."""
+        check_command_result(f"{self.name}: no start {situation}", self.run(self.name), 1,
+                             message_part)
 
-    def dump(self):
+    def read_all_sqlite_rows(self):
         """Reads all rows directly from the SQLite files, without the program."""
         rows = {}
         for file in self.files:
@@ -49,12 +50,12 @@ class MovableDatabase:
                     rows[file.name, table] = set(db.execute(f"SELECT * FROM {table}"))
         return rows
 
-    def remove_files(self):
+    def remove_sqlite_files(self):
         for file in self.files:
             file.unlink()
 
     @contextlib.contextmanager
-    def killed_move(self, to):
+    def stall_then_kill_move(self, to):
         """Starts a database move, stalls it at its comparison step by means of a full stdout pipe,
         and kills it when the `with` block ends."""
         reader, writer = os.pipe()

@@ -6,9 +6,9 @@ import sys
 import urllib.request
 
 
-from support.bank.case_commands import run_with_input
+from support.bank.case_commands import run_with_stdin
 from support.consortium import ROOT, free_ports
-from support.loans.fixtures import write_portfolio
+from support.loans.generated_loans import write_loan_portfolio
 from support.waiting import until
 from support.year.simulation import SHIFTED_SANDBOX
 
@@ -17,7 +17,7 @@ KILLS, LOANS, SETTLED_S = (40, 2400, 900) if SOAK else (6, 0, 90)
 PASSWORD = "a clerk's long password"
 
 
-class Courts:
+class CourtServices:
     """Runs the courts' filing platform and the simulated case management system behind it."""
 
     def __init__(self, chain, loans=LOANS):
@@ -25,7 +25,7 @@ class Courts:
         self.case_port = chain.base_port + 6
         self.pages_port = free_ports(1)
         self.loans = chain.folder / "portfolio"
-        write_portfolio(self.loans, loans or 2, "--originals", "first")
+        write_loan_portfolio(self.loans, loans or 2, "--originals", "first")
         (self.loans / "behaviour.json").write_text(json.dumps({
             "settings": {"court_step_s": 0},
             "faults": [{"do": "drop_answer", "system": "cases", "at": "POST", "skip": 1,
@@ -37,13 +37,14 @@ class Courts:
                          f"case_system: {ROOT}/data/court/case-system-2020.json\n"
                          "case_system_key: case.key\n")
         with open(chain.chain / "bank/config.yaml", "a", encoding="utf-8") as config:
-            config.write(f"court_url: http://127.0.0.1:{chain.base_port + 5}\n"
-                         "court_base: https://court.example\ncourt_key: http.pem\n"
-                         f"court_http_keys: ['{self.key('http')}']\n"
-                         f"court_receipt_keys: ['{self.key('receipt')}']\ncourt_read_every: 1s\n"
-                         f"pages_port: {self.pages_port}\n")
+            config.write(
+                f"court_url: http://127.0.0.1:{chain.base_port + 5}\n"
+                "court_base: https://court.example\ncourt_key: http.pem\n"
+                f"court_http_keys: ['{self.public_key('http')}']\n"
+                f"court_receipt_keys: ['{self.public_key('receipt')}']\ncourt_read_every: 1s\n"
+                f"pages_port: {self.pages_port}\n")
 
-    def key(self, purpose):
+    def public_key(self, purpose):
         return (self.place / f"{purpose}.vkey").read_text(encoding="utf-8").strip()
 
     def start(self, name):
@@ -59,15 +60,15 @@ class Courts:
                 stdout=log, stderr=log, cwd=ROOT / "sandbox",
                 env={**os.environ, "LD_PRELOAD": ""} if is_shifted else None)
 
-    def clerk(self, court, *arguments):
+    def run_as_clerk(self, court, *arguments):
         """Runs a command as this court's clerk, created on demand. Returns (exit status,
         stdout)."""
         name = f"clerk-{court[1:]}"
-        run_with_input(PASSWORD, "court", "account", "add",
+        run_with_stdin(PASSWORD, "court", "account", "add",
                        "--config", self.place / "platform.yaml",
                        "--name", name, "--person", name, "--branch", court, "--role", "clerk",
                        "--by", "test")
-        done = run_with_input(PASSWORD, "court", *arguments, "--user", name, "--socket",
+        done = run_with_stdin(PASSWORD, "court", *arguments, "--user", name, "--socket",
                               self.place / "court.sock")
         return done.returncode, done.stdout
 
@@ -76,35 +77,35 @@ class Courts:
             return [case for case in json.load(answer)["cases"] if case["ref"]]
 
 
-def approved(desk):
+def draft_and_approve_all(desk):
     _, answer = desk.ask("yu", "draft", "--all")
     drafts = [d["reference"] for d in answer["drafts"] if d["outcome"] == "drafted"]
     return [r for r in drafts if desk.ask("feng", "approve", r, "--confirm")[0] == 0]
 
 
-def filings(desk):
+def filing_statuses(desk):
     """Returns each filing's latest court status by reference, or {} while the bank is down."""
     status, answer = desk.ask("yu", "status")
     return {f["reference"]: f["status"] for suit in answer["suits"] for f in suit["filings"]
             if f["status"]} if status == 0 else {}
 
 
-def file_all(desk, courts, references):
+def file_and_accept_suits(desk, courts, references):
     """Files the suits and has them accepted, retrying failed commands. Returns the final
     statuses."""
-    asked, accepted = set(), set()
+    filed, accepted = set(), set()
 
-    def push_on():
+    def advance_filings():
         """Tries once to file and to accept each remaining suit, and returns the filings'
         statuses."""
-        waiting = [r for r in references if r not in asked]
-        asked.update(r for r in waiting if desk.ask("yu", "file", r)[0] == 0)
-        told = filings(desk)
-        for reference, status in told.items():
-            if reference not in accepted and courts.clerk(status["court"], "accept",
-                                                          reference)[0] == 0:
+        waiting = [r for r in references if r not in filed]
+        filed.update(r for r in waiting if desk.ask("yu", "file", r)[0] == 0)
+        statuses = filing_statuses(desk)
+        for reference, status in statuses.items():
+            if reference not in accepted and courts.run_as_clerk(status["court"], "accept",
+                                                                 reference)[0] == 0:
                 accepted.add(reference)
-        return told
+        return statuses
 
-    return until(push_on, lambda told: len(told) == len(references)
-                 and all("case_number" in s for s in told.values()), seconds=SETTLED_S)
+    return until(advance_filings, lambda statuses: len(statuses) == len(references)
+                 and all("case_number" in s for s in statuses.values()), seconds=SETTLED_S)

@@ -3,20 +3,20 @@ files them today, and the court then starts again with its clock at noon of that
 import time
 from datetime import date, datetime, timedelta
 
-from support.bank.bank_pages import Pages
-from support.bank.case_commands import PASSWORDS, Desk
+from support.bank.bank_pages import BankPageClient
+from support.bank.case_commands import PASSWORDS, CaseCommands
 from support.consortium import free_ports
 from support.court.court_commands import configure_case_system
-from support.court.courts import Courts, filings
-from support.loans.fixtures import copy_generated
-from support.loans.scripted_loan import CourtStaff
+from support.court.court_services import CourtServices, filing_statuses
+from support.loans.generated_loans import copy_generator_output
+from support.loans.scripted_loan import CourtStaffClient
 from support.waiting import until
 
 COURT, JUDGE = "鲁9922", "傅嘉懿"
 HEARD_AFTER_DAYS, PATIENCE_S = 30, 900
 
 
-class AlikeLoans(Desk):
+class BankWithSimilarLoans(CaseCommands):
     branch = "云汀分行"
 
     def __init__(self, chain, loans):
@@ -24,16 +24,18 @@ class AlikeLoans(Desk):
         self.loans = loans
 
     def write_loans(self, folder, now):
-        copy_generated("make_overdue.py", ("--alike", "--loans", str(self.loans)), folder, now)
+        copy_generator_output("make_overdue.py", ("--alike", "--loans", str(self.loans)), folder,
+                              now)
 
 
-class HeardCases:
+class UndefendedCases:
     """Sets up undefended cases at one court. `heard` lists those heard today, and `later` two heard
     tomorrow, one without a guarantor and one with. Each case is {"organisation", "reference"}."""
 
     def __init__(self, chain, count, has_later=False):
         self.chain, self.port = chain, free_ports(1)
-        self.courts, desk = Courts(chain, loans=0), AlikeLoans(chain, count + 2 * has_later)
+        self.courts, desk = CourtServices(chain, loans=0), BankWithSimilarLoans(
+            chain, count + 2 * has_later)
         self.config = self.courts.place / "platform.yaml"
         configure_case_system(chain, court_step_s=0)
         with open(self.config, "a", encoding="utf-8") as config:
@@ -41,23 +43,28 @@ class HeardCases:
         self.courts.start("cases")
         self.courts.start("court")
         desk.set_up()
-        self.clerk = CourtStaff(self.port, self.config, "clerk", "clerk", COURT, person="钟衡")
-        self.judge = CourtStaff(self.port, self.config, "judge", "judge", COURT, person=JUDGE)
+        self.clerk = CourtStaffClient(self.port, self.config, "clerk", "clerk", COURT,
+                                      person="钟衡")
+        self.judge = CourtStaffClient(self.port, self.config, "judge", "judge", COURT, person=JUDGE)
         self.clerk.sign_in()
-        places = {reference: self.defendants_of(reference) for reference in self.register(desk)}
+        places = {reference: self.defendant_numbers(reference)
+                  for reference in self.file_and_register_suits(desk)}
         later = [next(r for r in places if (len(places[r]) > 1) == is_guaranteed)
                  for is_guaranteed in (False, True) if has_later]
         today = date.fromisoformat(self.clerk.ask("session")["today"])
         self.day = today + timedelta(HEARD_AFTER_DAYS)
         for reference, own in places.items():
-            self.summon(reference, own, self.day + timedelta(reference in later))
+            self.schedule_hearing_and_serve(reference, own,
+                                            self.day + timedelta(reference in later))
         self.later = [{"organisation": "ccb.sd", "reference": r} for r in later]
         self.heard = [{"organisation": "ccb.sd", "reference": r} for r in places if r not in later]
-        self.pass_days()
+        self.restart_on_hearing_day()
 
-    def register(self, desk):
-        """Returns the references once each suit has its case number."""
-        officer, reviewer = (Pages(self.courts.pages_port, n, PASSWORDS[n]) for n in ("yu", "feng"))
+    def file_and_register_suits(self, desk):
+        """Drafts, approves and files all suits, and has the clerk accept them. Returns their
+        references once each suit has its case number."""
+        officer, reviewer = (BankPageClient(self.courts.pages_port, n, PASSWORDS[n])
+                             for n in ("yu", "feng"))
         references = [draft["reference"] for draft in desk.ask("yu", "draft", "--all")[1]["drafts"]]
         assert len(references) == desk.loans, references
         for reference in references:
@@ -66,23 +73,23 @@ class HeardCases:
             assert answer[0] == 200, answer
         answer = officer.call("POST", "filings/site", {"references": references})
         assert not answer[1]["refused"], answer
-        until(lambda: len(filings(desk)) == desk.loans, seconds=PATIENCE_S)
+        until(lambda: len(filing_statuses(desk)) == desk.loans, seconds=PATIENCE_S)
         for reference in references:
             self.clerk.ask(f"filings/ccb.sd/{reference}/acts", {"act": "accept"})
         until(lambda: self.clerk.ask("counts")["approved"] == 0, seconds=PATIENCE_S)
         return references
 
-    def defendants_of(self, reference):
+    def defendant_numbers(self, reference):
         parties = self.clerk.ask(f"cases/ccb.sd/{reference}")["parties"]
         return [party["place"] for party in parties if party["role"] == "defendant"]
 
-    def summon(self, reference, places, day):
+    def schedule_hearing_and_serve(self, reference, defendants, day):
         for step in ({"code": "assigned", "judge": JUDGE},
                      {"code": "hearing", "on": str(day), "time": "09:00", "room": "第一法庭"},
-                     *({"code": "served", "party": place, "way": "post"} for place in places)):
+                     *({"code": "served", "party": place, "way": "post"} for place in defendants)):
             self.clerk.ask(f"cases/ccb.sd/{reference}/docket", step)
 
-    def pass_days(self):
+    def restart_on_hearing_day(self):
         """Restarts the court with its clock at noon of the hearing day. The other processes stay
         stopped, because they would refuse signatures dated in the future."""
         self.chain.stop_all()

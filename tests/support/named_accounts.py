@@ -1,9 +1,9 @@
-"""A bank or a courts' platform under `people: named`, with invented people who are signed in.
+"""Signed-in, invented staff for a bank or court platform that has the setting `people: named`.
 
-    house = Named(config)       # before the process starts, or while it runs
-    house.open(pages_port)      # after it has started
-    officer = house.person("li", "officer", "青棠支行")
-    officer.confirmed("POST", path, body)       # with a reason and a fresh code
+    accounts = NamedAccounts(config)             # before the process starts, or while it runs
+    accounts.sign_in_administrators(pages_port)  # after it has started
+    officer = accounts.add_staff("li", "officer", "青棠支行")
+    officer.call_with_one_time_code("POST", path, body)
 """
 import base64
 import hmac
@@ -15,7 +15,7 @@ from pathlib import Path
 from urllib.parse import quote, unquote
 
 from support.consortium import PROGRAM
-from support.databases import FileDatabase
+from support.databases import SqliteDatabase
 from support.page_client import PageClient
 from support.waiting import until
 
@@ -31,7 +31,7 @@ def totp(secret, at):
     return f"{(int.from_bytes(mac[mac[-1] & 15:][:4]) & 0x7fffffff) % 10**6:06}"
 
 
-def make_platform_keys(config):
+def create_platform_master_keys(config):
     """Starts and stops the courts' platform once, because its first start creates its master
     keys."""
     with subprocess.Popen([PROGRAM, "court", "--config", config],
@@ -42,33 +42,35 @@ def make_platform_keys(config):
             child.terminate()
 
 
-class Person(PageClient):
-    def __init__(self, house, name, secret=""):
-        super().__init__(house.port, house.side)
-        self.house, self.name, self.secret, self.password = house, name, secret, PASSWORD
+class StaffSession(PageClient):
+    def __init__(self, named_accounts, name, secret=""):
+        super().__init__(named_accounts.port, named_accounts.side)
+        self.named_accounts, self.name = named_accounts, name
+        self.secret, self.password = secret, PASSWORD
 
-    def code(self):
-        """Returns a one-time code. Clears the last used one in the database, to avoid a 30 s
-        wait."""
-        self.house.database.sql("UPDATE staff SET last_step = 0 WHERE account_id ="
-                                f" (SELECT id FROM account WHERE name = '{self.name}')")
-        return totp(self.secret, time.time() + self.house.ahead_s)
+    def one_time_code(self):
+        """Returns the current one-time code. The server accepts each code only once, so this method
+        first resets the last used code in the database, which saves a wait of 30 s."""
+        self.named_accounts.database.sql("UPDATE staff SET last_step = 0 WHERE account_id ="
+                                         f" (SELECT id FROM account WHERE name = '{self.name}')")
+        return totp(self.secret, time.time() + self.named_accounts.ahead_s)
 
     def sign_in(self, **more):
-        self.start_session(user=self.name, password=self.password, code=self.code(), **more)
+        self.start_session(user=self.name, password=self.password, code=self.one_time_code(),
+                           **more)
         return self
 
-    def activate(self, invitation, password=PASSWORD):
+    def activate_account(self, invitation, password=PASSWORD):
         given = {"user": self.name, "invitation": invitation}
         status, shown = self.call("POST", "invitation", given)
         assert status == 200, shown
         self.secret, self.password = shown["secret"], password
-        self.start_session(**given, new_password=password, code=self.code())
+        self.start_session(**given, new_password=password, code=self.one_time_code())
         return self
 
-    def confirmed(self, method, path, body=None, files=None):
+    def call_with_one_time_code(self, method, path, body=None, files=None):
         """Sends a request with a reason and a fresh one-time code, as sensitive actions require."""
-        self.headers |= {"X-Code": self.code(), "X-Reason": quote("按制度办理")}
+        self.headers |= {"X-Code": self.one_time_code(), "X-Reason": quote("按制度办理")}
         try:
             return self.call(method, path, body, files)
         finally:
@@ -79,35 +81,35 @@ class Person(PageClient):
         assert status == 200, listed
         return {item["key"]: item for group in listed["groups"] for item in group["items"]}
 
-    def change(self, name, act, /, **members):
+    def change_account(self, name, act, /, **members):
         """Posts an action on the account `name`, and returns (status, body)."""
-        return self.confirmed("POST", f"accounts/{name}/events",
-                              {"act": act, "seen": 2**62, **members})
+        return self.call_with_one_time_code("POST", f"accounts/{name}/events",
+                                            {"act": act, "seen": 2**62, **members})
 
-    def allow(self, name):
+    def approve_account_change(self, name):
         """Approves the pending change to the account `name`, and returns any activation code."""
-        status, said = self.change(name, "allow")
-        assert status == 200, said
-        return next((one["code"] for one in said["invitations"]), None)
+        status, answer = self.change_account(name, "allow")
+        assert status == 200, answer
+        return next((one["code"] for one in answer["invitations"]), None)
 
 
-class Named:
-    def __init__(self, config, court=False, database=None, between=lambda person: None):
-        """Enrols the first two administrators of a bank or court platform. On PostgreSQL, pass one
-        of Consortium.databases. between(person) runs after each enrolment, while the command waits
-        for the next."""
+class NamedAccounts:
+    def __init__(self, config, court=False, database=None, after_enrolment=lambda person: None):
+        """Enrols the first administrators of a bank or court platform. On PostgreSQL, pass one of
+        Consortium.databases as `database`. after_enrolment(person) is called between two
+        enrolments, while the command waits for the next administrator."""
         self.side, self.port = "court" if court else "bank", 0
         self.ahead_s = 0  # how far a test has put the server's clock forward
         self.command = [*(["court"] if court else []), "people", "--config", str(config)]
         if court and not Path(config).with_name("platform-master.key").exists():
-            make_platform_keys(config)
+            create_platform_master_keys(config)
         self.database = database
         options = [] if court else ["--branch", "云汀分行"]
-        self.ops, self.sec, self.aud = self.begin(options, between)
-        self.database = database or FileDatabase(
+        self.ops, self.sec, self.aud = self.enrol_administrators(options, after_enrolment)
+        self.database = database or SqliteDatabase(
             next(Path(config).parent.rglob(f"{self.side}.sqlite")))
 
-    def begin(self, options, between):
+    def enrol_administrators(self, options, after_enrolment):
         people = []
         with subprocess.Popen([PROGRAM, *self.command, "begin", *options], stdin=subprocess.PIPE,
                               stdout=subprocess.PIPE, encoding="utf-8") as child:
@@ -117,37 +119,38 @@ class Named:
                       flush=True)
                 shown = next(line for line in child.stdout if SECRET_SHOWN in line)
                 if people:
-                    between(people[-1])
-                people.append(Person(self, name, shown.partition(SECRET_SHOWN)[2].strip()))
+                    after_enrolment(people[-1])
+                people.append(StaffSession(self, name, shown.partition(SECRET_SHOWN)[2].strip()))
                 print(totp(people[-1].secret, time.time()), file=child.stdin, flush=True)
             child.stdout.read()
         assert child.returncode == 0
         return people
 
-    def open(self, pages):
+    def sign_in_administrators(self, pages):
         """Signs in the administrators. `pages` is the port or the URL of the web UI."""
         self.port = int(str(pages).rstrip("/").rpartition(":")[2])
         for person in self.ops, self.sec, self.aud:
             person.port = self.port
             person.sign_in()
         for name in "ops", "aud":
-            status, said = self.sec.change(name, "train", until=TRAINED_UNTIL)
-            assert status == 200, said
+            status, answer = self.sec.change_account(name, "train", until=TRAINED_UNTIL)
+            assert status == 200, answer
 
     def invite(self, name, role, unit="", **fields):
         """Invites and approves a staff account, and returns its activation code. With until="", the
         person has no training on record."""
-        status, said = self.sec.confirmed("POST", "accounts", {
+        status, answer = self.sec.call_with_one_time_code("POST", "accounts", {
             "act": "invite", "person": name, "name": name, "role": role, "unit": unit,
             "number": "".join(filter(str.isalnum, name)), "until": TRAINED_UNTIL, **fields})
-        assert status == 200, said
-        return self.ops.allow(name)
+        assert status == 200, answer
+        return self.ops.approve_account_change(name)
 
-    def person(self, name, role, unit="", **fields):
-        return Person(self, name).activate(self.invite(name, role, unit, **fields))
+    def add_staff(self, name, role, unit="", **fields):
+        return StaffSession(self, name).activate_account(self.invite(name, role, unit, **fields))
 
-    def scan_entry(self, name):
-        """Invites an account and decodes its QR code. The secret in the result is replaced by S."""
+    def invite_and_decode_qr(self, name):
+        """Invites an account, and returns the text in the QR code of its one-time code secret. In
+        that text, the secret itself is replaced by "S"."""
         given = {"user": name, "invitation": self.invite(name, "auditor")}
         shown = self.ops.call("POST", "invitation", given)[1]
         dark = {(int(x), int(y)) for x, y in re.findall(r"M(\d+) (\d+)", shown["path"])}

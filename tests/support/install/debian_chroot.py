@@ -13,16 +13,17 @@ MERGED = ("bin", "sbin", "lib", "lib64")  # symbolic links into usr
 LEFT_OUT = re.compile(r"/usr/share/(doc|man|locale|info|lintian)/")
 USER = 1000
 # Runs a command in new namespaces, so that its ports, processes and mounts end with it.
+# ASAN_OPTIONS lets libfaketime load before the sanitizer.
 ENTER = """ip link set lo up && mount -t proc proc "$1/proc" && mount --rbind /dev "$1/dev" &&
 root=$1 who=$2 && shift 2 && exec chroot --userspec="$who" "$root" /usr/bin/env -i \\
     HOME=/home/visitor PATH=/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin \\
     GUZHENG_DISK_ENOUGH_MIB=512 GUZHENG_NO_LOAD_ALARMS=1 \\
     ASAN_OPTIONS=verify_asan_link_order=0 /bin/sh -c 'cd && exec "$@"' - "$@"
-"""  # lets libfaketime load before the sanitizer
+"""
 NAMESPACES = ["unshare", "--mount", "--pid", "--net", "--fork", "--kill-child"]
 
 
-def unavailable_reason():
+def why_chroot_cannot_run():
     """Returns why a fresh Debian chroot cannot be used on this machine, or None if it can."""
     if os.geteuid() != 0:
         return "only root can enter a root folder"
@@ -33,7 +34,7 @@ def unavailable_reason():
     return tried.stderr.strip() or None
 
 
-class Packages:
+class InstalledPackages:
     """The Debian packages installed on this machine."""
 
     def __init__(self):
@@ -42,7 +43,7 @@ class Packages:
             if "Status: install ok installed" in stanza:
                 name = self.field(stanza, "Package")
                 self.stanzas[name] = stanza
-                for virtual in self.names(self.field(stanza, "Provides")):
+                for virtual in self.parse_depends(self.field(stanza, "Provides")):
                     self.providers.setdefault(virtual[0], name)
 
     @staticmethod
@@ -51,36 +52,37 @@ class Packages:
         return found.group(1) if found else ""
 
     @staticmethod
-    def names(dependencies):
+    def parse_depends(dependencies):
         """Parses a Depends field into a list of alternatives for each dependency."""
         return [[re.split(r"[ :(]", one.strip())[0] for one in all_of.split("|")]
                 for all_of in dependencies.split(",") if all_of.strip()]
 
-    def closure(self, wanted):
+    def with_dependencies(self, wanted):
         """Returns the wanted packages, the essential packages, and all their dependencies."""
         found, todo = set(), [name for name, stanza in self.stanzas.items()
                               if self.field(stanza, "Essential") == "yes"]
-        todo += [self.choose(names) for names in self.names(wanted)]
+        todo += [self.first_installed(names) for names in self.parse_depends(wanted)]
         while todo:
             name = todo.pop()
             if name not in found:
                 found.add(name)
                 needs = ", ".join(self.field(self.stanzas[name], kind)
                                   for kind in ("Depends", "Pre-Depends"))
-                todo += [self.choose(names) for names in self.names(needs)]
+                todo += [self.first_installed(names) for names in self.parse_depends(needs)]
         return sorted(found)
 
-    def choose(self, names):
-        for name in names:
+    def first_installed(self, alternatives):
+        for name in alternatives:
             if name in self.stanzas or name in self.providers:
                 return name if name in self.stanzas else self.providers[name]
-        raise LookupError(f"{' | '.join(names)} is not installed: `make deps` would install it")
+        raise LookupError(
+            f"{' | '.join(alternatives)} is not installed: `make deps` would install it")
 
 
-class FreshRoot:
+class DebianChroot:
     def __init__(self, depends):
-        self.packages = Packages()
-        self.names = self.packages.closure(depends)
+        self.packages = InstalledPackages()
+        self.names = self.packages.with_dependencies(depends)
         self.path = Path(tempfile.mkdtemp(prefix="guzheng-root-"))
         self.path.chmod(0o755)
         self.home = self.path / "home/visitor"
@@ -93,19 +95,19 @@ class FreshRoot:
         for name in MERGED:
             (self.path / "usr" / name).mkdir()
             (self.path / name).symlink_to(f"usr/{name}")
-        self.copy_files()
-        self.set_up()
+        self.copy_package_files()
+        self.configure_packages()
         return self
 
     def __exit__(self, *about):
         shutil.rmtree(self.path)
 
-    def copy_files(self):
+    def copy_package_files(self):
         files = []
         for name in self.names:
-            for told in [*DPKG.glob(f"info/{name}.list"), *DPKG.glob(f"info/{name}:*.list")]:
-                shutil.copy(told, self.path / "var/lib/dpkg/info")
-                files += [f for f in told.read_text(encoding="utf-8").splitlines()
+            for file_list in [*DPKG.glob(f"info/{name}.list"), *DPKG.glob(f"info/{name}:*.list")]:
+                shutil.copy(file_list, self.path / "var/lib/dpkg/info")
+                files += [f for f in file_list.read_text(encoding="utf-8").splitlines()
                           if f[1:] not in (".", "", *MERGED) and not LEFT_OUT.match(f)
                           and os.path.lexists(f)]
         with subprocess.Popen(["tar", "-C", "/", "--no-recursion", "-cf", "-", "-T", "-"],
@@ -116,7 +118,7 @@ class FreshRoot:
             pack.stdin.close()
             assert unpack.wait() == 0
 
-    def set_up(self):
+    def configure_packages(self):
         """Does the work that the packages' configuration scripts would do."""
         status = "\n\n".join(self.packages.stanzas[name] for name in self.names) + "\n\n"
         (self.path / "var/lib/dpkg/status").write_text(status, encoding="utf-8")

@@ -1,5 +1,6 @@
-"""Helpers for the long-running tests that follow the packaged manuals. Reader types the commands,
-Installer does the steps that are described in prose, and CoreBankingSystem pushes records.
+"""Helpers for the long-running tests that follow the packaged manuals. ManualRunner types the
+commands, SimulatedOperator does the steps that are described in prose, and MockCoreBankingSystem
+pushes records.
 TRANSCRIPT=FILE saves all output."""
 import http.client
 import itertools
@@ -12,10 +13,10 @@ import subprocess
 import sys
 import time
 
-from support.install.manual import read_pages
-from support.install.new_consortium import BANK, fill_in
-from support.install.two_releases import output_of
-from support.loans.fixtures import write_overdue
+from support.install.manual_steps import read_markdown_pages
+from support.install.new_consortium import BANK, fill_json_template
+from support.install.two_releases import command_output
+from support.loans.generated_loans import write_overdue_loans
 
 HOME = "/var/lib/guzheng"
 SITES = {"suits.bank.example": "bank", "push.bank.example": "bank", "calls.bank.example": "bank",
@@ -30,14 +31,14 @@ ASKED_AGAIN = re.compile(r"guzheng (status|alarm list|case status|court (list|sh
 PATIENCE_S = 180
 
 
-def packaged_pages(releases, work):
+def extract_packaged_manuals(releases, work):
     folder = "usr/share/doc/guzheng/ops"
     subprocess.run(f"dpkg-deb --fsys-tarfile {releases.package} | tar -C {work} -x ./{folder}",
                    shell=True, check=True)
-    return read_pages(work / folder)
+    return read_markdown_pages(work / folder)
 
 
-class CoreBankingSystem:
+class MockCoreBankingSystem:
     """A mock core banking system. It pushes repayments through the gateway and keeps the
     responses."""
 
@@ -47,21 +48,22 @@ class CoreBankingSystem:
         self.address, self.numbers, self.acknowledged = address, itertools.count(1), {}
 
     def connect(self):
-        link = http.client.HTTPConnection(self.address, 443, timeout=30)
-        link.connect()
-        link.sock = self.context.wrap_socket(link.sock, server_hostname="push.bank.example")
-        return link
+        connection = http.client.HTTPConnection(self.address, 443, timeout=30)
+        connection.connect()
+        connection.sock = self.context.wrap_socket(connection.sock,
+                                                   server_hostname="push.bank.example")
+        return connection
 
     @staticmethod
-    def ask(link, path, item=None):
-        link.request("POST" if item else "GET", path, item and json.dumps(item),
-                     {"Content-Type": "application/json", **PUSH_HOST})
-        answer = link.getresponse()
+    def ask(connection, path, item=None):
+        connection.request("POST" if item else "GET", path, item and json.dumps(item),
+                           {"Content-Type": "application/json", **PUSH_HOST})
+        answer = connection.getresponse()
         body = answer.read()
         return json.loads(body) if answer.status < 300 else {"refused": (answer.status, body)}
 
-    def push(self, link, number):
-        answer = self.ask(link, "/v1/evidence", {
+    def push_repayment(self, connection, number):
+        answer = self.ask(connection, "/v1/evidence", {
             "event_number": f"P{number}", "source": "core", "kind": "loan.repayment",
             "matter": "HT-1", "fields": {
                 "contract_no": "HT-1", "note_no": "JJ-1", "principal": f"{number}.00",
@@ -70,35 +72,36 @@ class CoreBankingSystem:
         assert "refused" not in answer, answer
         self.acknowledged[number] = answer
 
-    def push_some(self, count):
-        link, numbers = self.connect(), list(itertools.islice(self.numbers, count))
+    def push_repayments(self, count):
+        connection, numbers = self.connect(), list(itertools.islice(self.numbers, count))
         for number in numbers:
-            self.push(link, number)
+            self.push_repayment(connection, number)
         return numbers
 
-    def push_until_cut(self):
+    def push_until_disconnected(self):
         try:
-            link = self.connect()
+            connection = self.connect()
             for number in self.numbers:
-                if number % 500 == 0 or link.sock is None:
-                    link = self.connect()
-                self.push(link, number)
+                if number % 500 == 0 or connection.sock is None:
+                    connection = self.connect()
+                self.push_repayment(connection, number)
         except (OSError, http.client.HTTPException):
             return
 
-    def missing(self):
+    def missing_records(self):
         """Returns the acknowledged records that are missing, changed or not yet cosigned."""
         lost = []
-        for at, (number, told) in enumerate(self.acknowledged.items()):
+        for at, (number, acknowledgement) in enumerate(self.acknowledged.items()):
             if at % 500 == 0:  # nginx ends a connection after 1,000 requests
-                link = self.connect()
-            found = self.ask(link, f"/v1/evidence/{told['id']}")
-            if (found.get("fingerprint"), found.get("state")) != (told["fingerprint"], "published"):
+                connection = self.connect()
+            found = self.ask(connection, f"/v1/evidence/{acknowledgement['id']}")
+            if (found.get("fingerprint"),
+                    found.get("state")) != (acknowledgement["fingerprint"], "published"):
                 lost.append((number, found))
         return lost
 
 
-class Installer:
+class SimulatedOperator:
     """Plays the operator who does the manual's steps that are described in prose. `groups` maps a
     shell prompt that stands for several hosts to those hosts. `own_values` has the manual's
     placeholder values that differ between hosts."""
@@ -108,28 +111,29 @@ class Installer:
         self.hosts, self.tls, self.loans = {}, work / "tls", work / "loans"
         self.values, self.own_values = {"fingerprint": releases.fingerprint}, {}
         self.tls.mkdir()
-        write_overdue(self.loans)
-        self.get_certificates()
+        write_overdue_loans(self.loans)
+        self.generate_tls_certificates()
 
-    def named(self, prompt):
+    def hosts_for_prompt(self, prompt):
         """Returns the names of the hosts that a shell prompt in the manual stands for."""
         return self.groups.get(prompt, [prompt])
 
-    def carry(self, source, name, place, owner="guzheng"):
-        """Copies a local file or folder to the path `place` on the host `name`."""
-        host = self.hosts[name]
-        host.path(place).parent.mkdir(parents=True, exist_ok=True)
+    def copy_to_host(self, source, host_name, destination, owner="guzheng"):
+        """Copies a local file or folder to the path `destination` on the named host."""
+        host = self.hosts[host_name]
+        host.path(destination).parent.mkdir(parents=True, exist_ok=True)
         if source.is_dir():
-            shutil.copytree(source, host.path(place), dirs_exist_ok=True, copy_function=shutil.copy)
+            shutil.copytree(source, host.path(destination), dirs_exist_ok=True,
+                            copy_function=shutil.copy)
         else:
-            shutil.copy(source, host.path(place))
-        assert host.run(f"chown -R {owner}: {place}").returncode == 0
+            shutil.copy(source, host.path(destination))
+        assert host.run(f"chown -R {owner}: {destination}").returncode == 0
 
-    def home(self, name, file):
-        """Returns the local path of a file in the service's home folder on the host `name`."""
-        return self.hosts[name].path(f"{HOME}/{file}")
+    def path_in_home(self, host_name, file):
+        """Returns the local path of a file in the service's home folder on the named host."""
+        return self.hosts[host_name].path(f"{HOME}/{file}")
 
-    def get_certificates(self):
+    def generate_tls_certificates(self):
         issuers = {"bank-root": [site for site, host in SITES.items() if host == "bank"],
                    "filers": [BANK], "callers": [],
                    "court-roots": [site for site, host in SITES.items() if host == "court"],
@@ -138,77 +142,78 @@ class Installer:
             for name in root, *names:
                 issued = [] if name == root else ["-CA", f"{root}.crt", "-CAkey", f"{root}.key",
                                                   "-addext", f"subjectAltName=DNS:{name}"]
-                output_of("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt",
-                          "ec_paramgen_curve:P-256", "-nodes", "-subj", f"/CN={name}", "-keyout",
-                          f"{name}.key", "-out", f"{name}.crt", *issued, cwd=self.tls,
-                          stderr=subprocess.DEVNULL)
+                command_output("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt",
+                               "ec_paramgen_curve:P-256", "-nodes", "-subj", f"/CN={name}",
+                               "-keyout", f"{name}.key", "-out", f"{name}.crt", *issued,
+                               cwd=self.tls, stderr=subprocess.DEVNULL)
 
     @staticmethod
-    def certificates_of(role):
+    def tls_file_names(role):
         own = [site for site, host in SITES.items() if host == role] + [BANK] * (role == "bank")
         roots = ["callers", "push-callers", "court-roots"] if role == "bank" else ["filers"]
         return [f"{n}.crt" for n in own + roots] + [f"{n}.key" for n in own]
 
-    def put_certificates(self, name):
-        for file in self.certificates_of(name):
-            self.carry(self.tls / file, name, f"/etc/guzheng/tls/{file}", "root")
+    def install_tls_files(self, host_name):
+        for file in self.tls_file_names(host_name):
+            self.copy_to_host(self.tls / file, host_name, f"/etc/guzheng/tls/{file}", "root")
 
-    def bring_samples(self):
+    def copy_sample_exports_to_bank(self):
         """Copies the first two repayment exports to the bank, under the manual's sample names."""
         found = sorted(self.loans.glob("*/repayment_*.txt"))
         for source, day in zip(found, ["20260621", "20260721"], strict=False):
-            self.carry(source, "bank", f"{HOME}/samples/repayment_{day}_18.txt")
+            self.copy_to_host(source, "bank", f"{HOME}/samples/repayment_{day}_18.txt")
 
-    def fill_in_suits(self, path):
+    def fill_in_suit_settings(self, path):
         facts = json.loads((self.loans / "suit-facts.json").read_text())
         form = json.loads(path.read_text())
         form["branches"][0]["sub_branch"] = ""
-        settings = {name: fill_in(form[name], facts[name]) for name in ("branches", "texts")}
+        settings = {name: fill_json_template(form[name], facts[name])
+                    for name in ("branches", "texts")}
         path.write_text(json.dumps({**settings, "matters": facts["matters"]}))
         self.values["contract"] = facts["matters"][0]["contract_no"]
 
-    def bring_loans(self, bank="bank"):
-        """Copies the loans to the bank: the newest repayments as a daily file, the rest as
-        history."""
+    def copy_loans_to_bank(self, bank="bank"):
+        """Copies the loans' batch files to the bank's host. The newest repayment file becomes the
+        daily file of the manual's example, and the other files become the historical data."""
         daily = sorted(self.loans.glob("*/repayment_*.txt"))[-1]
-        self.carry(daily, bank, f"/tmp/{daily.name}", "core")
+        self.copy_to_host(daily, bank, f"/tmp/{daily.name}", "core")
         self.values["file"] = daily.name
         daily.unlink()
-        self.carry(self.loans, bank, f"{HOME}/past")
+        self.copy_to_host(self.loans, bank, f"{HOME}/past")
 
 
-class Reader:
+class ManualRunner:
     """Runs the manual's commands in order."""
 
     def __init__(self, person, steps, check):
         self.person, self.steps, self.check = person, steps, check
         self.installing = [step for step in steps if step.section == "安装软件"]
 
-    def go_on(self, until=None):
+    def run_steps(self, until=None):
         """Runs the steps before the command or section that `until` names, or else all steps."""
         while self.steps and not (until and (until == self.steps[0].section
                                              or until in self.steps[0].command)):
-            self.play(self.steps.pop(0))
+            self.run_step(self.steps.pop(0))
         assert until is None or self.steps, f"the page has no step with {until}"
 
-    def play(self, step, names=None):
-        for name in names or self.person.named(step.hosts):
+    def run_step(self, step, host_names=None):
+        for name in host_names or self.person.hosts_for_prompt(step.hosts):
             self.person.values |= self.person.own_values.get(name, {})
-            host, command = self.person.hosts[name], step.filled(self.person.values)
+            host, command = self.person.hosts[name], step.command_with_values(self.person.values)
             command = command.replace(" --calls ", " --push https://push.bank.example --calls ")
             end = time.monotonic() + (PATIENCE_S if ASKED_AGAIN.match(command) else 0)
             while True:
                 done = host.run(command, step.user, PASSWORD + "\n")
-                values = step.match(done.stdout, self.person.values)
-                is_well = values is not None and done.returncode == step.status
-                if is_well or time.monotonic() > end:
+                values = step.match_expected_output(done.stdout, self.person.values)
+                is_expected = values is not None and done.returncode == step.expected_exit_status
+                if is_expected or time.monotonic() > end:
                     break
                 time.sleep(1)
-            told = f"{name} {step.user}: {command}\n{done.stdout}[{done.returncode}]\n"
+            report = f"{name} {step.user}: {command}\n{done.stdout}[{done.returncode}]\n"
             with open(os.environ.get("TRANSCRIPT", os.devnull), "a") as transcript:
-                transcript.write(told)
-            self.check(f"{step.section}, {name}: {command.splitlines()[0][:60]}", is_well,
-                       f"\n{told}The page promises {step.status} and {step.prints}")
-            if done.returncode != step.status:
+                transcript.write(report)
+            self.check(f"{step.section}, {name}: {command.splitlines()[0][:60]}", is_expected,
+                       f"\n{report}The page promises {step.expected_exit_status} and {step.prints}")
+            if done.returncode != step.expected_exit_status:
                 sys.exit(host.run("journalctl -u 'guzheng-*' -n 30 -o cat").stdout)
             self.person.values = values or self.person.values

@@ -23,7 +23,7 @@ PRODUCTION = [
 
 
 @dataclass
-class Step:
+class ManualStep:
     section: str
     hosts: str
     user: str
@@ -31,16 +31,16 @@ class Step:
     prints: list = field(default_factory=list)
 
     @property
-    def status(self):
+    def expected_exit_status(self):
         """Returns the exit status that the manual expects of this command."""
-        told = re.search(r"# 退出码 (\d)$", self.command)
-        return int(told.group(1)) if told else 0
+        found = re.search(r"# 退出码 (\d)$", self.command)
+        return int(found.group(1)) if found else 0
 
-    def filled(self, values):
+    def command_with_values(self, values):
         """Returns the command with its <placeholders> replaced by their values."""
         return VALUE.sub(lambda found: values[found.group(1)], self.command)
 
-    def match(self, output, values):
+    def match_expected_output(self, output, values):
         """Matches the output against the step's expected lines, in order. Returns `values` with the
         newly printed <values> added, or None on a mismatch. A known value must match exactly."""
         lines, values = iter(line.strip() for line in output.splitlines()), dict(values)
@@ -57,7 +57,7 @@ class Step:
         return values
 
 
-def read_steps(text):
+def parse_console_steps(text):
     steps, section, is_inside = [], "", False
     for line in map(str.strip, text.splitlines()):
         if line.startswith("```"):
@@ -66,7 +66,7 @@ def read_steps(text):
             section = line[3:] if line.startswith("## ") else section
         elif prompt := PROMPT.fullmatch(line):
             user = "root" if prompt.group(2) == "#" else "guzheng"
-            steps.append(Step(section, prompt.group(1), user, prompt.group(3)))
+            steps.append(ManualStep(section, prompt.group(1), user, prompt.group(3)))
         elif line.startswith("> "):
             steps[-1].command += "\n" + line[2:]
         else:
@@ -74,22 +74,23 @@ def read_steps(text):
     return steps
 
 
-def read_pages(folder):
+def read_markdown_pages(folder):
     """The text of each page in this folder, by its name without the suffix."""
     return {page.stem: page.read_text(encoding="utf-8") for page in sorted(folder.glob("*.md"))}
 
 
-def sections_of(order):
-    return [(name, section) for name, titles in order for section in titles]
+def list_manual_sections(reading_order):
+    return [(name, section) for name, titles in reading_order for section in titles]
 
 
-def read_manual(pages, order):
-    """Returns the steps of the pages in the given order. Raises an error if a section with steps is
-    in neither reading order, so that a new section cannot go untested."""
+def read_manual_steps(pages, reading_order):
+    """Returns the manual's steps in the given reading order. Raises an error if a section with
+    steps is listed in neither WITNESSED nor PRODUCTION, so that a new section cannot go
+    untested."""
     sections = {}
     for name, text in pages.items():
-        for step in read_steps(text):
+        for step in parse_console_steps(text):
             sections.setdefault((name, step.section), []).append(step)
-    if differing := set(sections) ^ set(sections_of(WITNESSED + PRODUCTION)):
+    if differing := set(sections) ^ set(list_manual_sections(WITNESSED + PRODUCTION)):
         raise ValueError(f"the pages and the reading orders differ in {sorted(differing)}")
-    return [step for section in sections_of(order) for step in sections[section]]
+    return [step for section in list_manual_sections(reading_order) for step in sections[section]]

@@ -1,6 +1,6 @@
 """A small mock site for pledges, with quirks that the sandbox lacks: a sign-in page that contains
-查询, a menu that opens on hover, results on the search page itself, numbered pages, and a first
-session that expires while in use. All its data is invented."""
+the word 查询 (search), a menu that opens on hover, results on the search page itself, numbered
+pages, and a first session that expires while in use. All its data is invented."""
 
 import http.server
 import threading
@@ -25,25 +25,25 @@ fetch('/card?no='+no.value+'&page='+n)
 }</script>"""
 
 
-def draw_card(number, page):
-    name, value, count = PLEDGES[number]
-    fields = {"合同号": number, "客户名称": name, "评估价值": value, "保管网点": "青棠支行"}
+def render_pledge_details(contract_no, page):
+    name, value, count = PLEDGES[contract_no]
+    fields = {"合同号": contract_no, "客户名称": name, "评估价值": value, "保管网点": "青棠支行"}
     pages = -(-count // PAGE_ROWS)
     rows = range(count)[(page - 1) * PAGE_ROWS : page * PAGE_ROWS]
-    turns = [(n, n) for n in range(1, pages + 1)] + [(page + 1, "&gt;")] * (page < pages)
+    page_links = [(n, n) for n in range(1, pages + 1)] + [(page + 1, "&gt;")] * (page < pages)
     return (
         "<table>"
         + "".join(f"<tr><td>{k}<td><input readonly value='{v}'>" for k, v in fields.items())
         + "</table><div><table><tr><th>权证号<th>权证名称<th>入库人"
-        + "".join(f"<tr><td>Q{number[-2:]}{n}<td>不动产权证<td>陆小青" for n in rows)
+        + "".join(f"<tr><td>Q{contract_no[-2:]}{n}<td>不动产权证<td>陆小青" for n in rows)
         + f"</table><p>共 {count} 条 "
-        + " ".join(f"<a href=# onclick='show({to})'>{text}</a>" for to, text in turns)
+        + " ".join(f"<a href=# onclick='show({to})'>{text}</a>" for to, text in page_links)
         + "</p></div>"
     )
 
 
-class Pages(http.server.BaseHTTPRequestHandler):
-    def send_page(self, text, status=200, **headers):
+class PledgeSiteHandler(http.server.BaseHTTPRequestHandler):
+    def send_html(self, text, status=200, **headers):
         self.send_response(status)
         for name, value in ({"Content-Type": "text/html; charset=utf-8"} | headers).items():
             self.send_header(name.replace("_", "-"), value)
@@ -53,28 +53,28 @@ class Pages(http.server.BaseHTTPRequestHandler):
     def do_POST(self):
         self.rfile.read(int(self.headers["Content-Length"]))
         self.server.sessions += 1
-        self.send_page("", 303, Location="/home", Set_Cookie=f"s={self.server.sessions}")
+        self.send_html("", 303, Location="/home", Set_Cookie=f"s={self.server.sessions}")
 
     def do_GET(self):
         at = urllib.parse.urlparse(self.path)
         asked = dict(urllib.parse.parse_qsl(at.query))
         session = self.headers.get("Cookie", "")
         if at.path == "/card" and session == "s=1":
-            self.send_page("", 401)
+            self.send_html("", 401)
         elif at.path == "/card":
-            self.send_page(draw_card(asked["no"], int(asked["page"])))
+            self.send_html(render_pledge_details(asked["no"], int(asked["page"])))
         elif at.query == "late" or not session:
-            self.send_page(SIGN_IN.format(said="登录信息已过期" if session else ""))
+            self.send_html(SIGN_IN.format(said="登录信息已过期" if session else ""))
         else:
-            self.send_page({"/help": "使用说明", "/seek": SEEK}.get(at.path, MENU))
+            self.send_html({"/help": "使用说明", "/seek": SEEK}.get(at.path, MENU))
 
     def log_message(self, *_):
         pass
 
 
-def serve():
+def start_pledge_site():
     """Starts the server and returns it. Call `shutdown` to stop it."""
-    server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Pages)
+    server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), PledgeSiteHandler)
     server.sessions = 0
     threading.Thread(target=server.serve_forever, daemon=True).start()
     return server

@@ -3,10 +3,10 @@ import threading
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from typing import ClassVar
 
-from support.year.simulation import add_lines
+from support.year.simulation import append_lines
 
 
-class AppHandler(BaseHTTPRequestHandler):
+class AppMessageHandler(BaseHTTPRequestHandler):
     """A mock endpoint for the bank's messages to customers. It refuses the first request and
     accepts the rest. While `is_down` is set, it refuses and counts every request."""
     requests: ClassVar[list] = []
@@ -15,7 +15,7 @@ class AppHandler(BaseHTTPRequestHandler):
     def do_POST(self):
         body = self.rfile.read(int(self.headers["Content-Length"]))
         if self.is_down:
-            AppHandler.refused += 1
+            AppMessageHandler.refused += 1
         else:
             self.requests.append((self.headers, body))
         self.send_response(503 if self.is_down or len(self.requests) == 1 else 204)
@@ -25,9 +25,9 @@ class AppHandler(BaseHTTPRequestHandler):
         pass
 
 
-def serve_app(config):
+def start_mock_app_server(config):
     """Starts the mock server of the bank's app, and adds its URL to the bank's configuration."""
-    app = HTTPServer(("127.0.0.1", 0), AppHandler)
+    app = HTTPServer(("127.0.0.1", 0), AppMessageHandler)
     threading.Thread(target=app.serve_forever, daemon=True).start()
-    add_lines(config, f"app_url: http://127.0.0.1:{app.server_port}",
-              "app_base: https://app.example", "app_key: http.pem", "app_look_every: 1s")
+    append_lines(config, f"app_url: http://127.0.0.1:{app.server_port}",
+                 "app_base: https://app.example", "app_key: http.pem", "app_look_every: 1s")

@@ -13,7 +13,7 @@ ROOT = Path(__file__).resolve().parents[3]
 DAY_S, CHINA_S = 86400, 8 * 3600
 
 
-def copy_generated(generator, options, folder, now):
+def copy_generator_output(generator, options, folder, now):
     """Copies a generator's output into `folder`. The output is cached while the generators, the
     options and the date in China stay the same."""
     sources = [*(ROOT / "tools/demo").glob("*.py"), *(ROOT / "data/mappings").glob("*")]
@@ -35,12 +35,12 @@ def copy_generated(generator, options, folder, now):
     return folder
 
 
-def write_overdue(folder, now=None):
+def write_overdue_loans(folder, now=None):
     """Writes the overdue loans of make_overdue.py."""
-    return copy_generated("make_overdue.py", (), folder, now or int(time.time()))
+    return copy_generator_output("make_overdue.py", (), folder, now or int(time.time()))
 
 
-def write_portfolio(folder, loans, *options):
+def write_loan_portfolio(folder, loans, *options):
     """Writes a portfolio of make_portfolio.py, to which `options` are passed."""
-    return copy_generated("make_portfolio.py", ("--loans", str(loans), *options), folder,
-                          int(time.time()))
+    return copy_generator_output("make_portfolio.py", ("--loans", str(loans), *options), folder,
+                                 int(time.time()))

@@ -11,15 +11,15 @@ from pathlib import Path
 from types import SimpleNamespace
 
 from support.robots.legacy_systems import PROGRAM, ROOT
-from support.robots.mapped_browser import make_mapped_browser
+from support.robots.loopback_browser import write_chromium_wrapper
 
 HEAD = "流程: 试验\n说明: 试验\n系统: 旧系统\n用途: 采集\n人工分钟: 1\n参数: []\n结果: [详情]\n"
 
 
-class SmallSite:
-    """`pages` maps a path to its HTML, in which PORT is replaced by the port, or to a function that
-    takes the request handler. `certificate` is a PEM file with its key. `asked` collects the
-    `host/path?query` of each request."""
+class StubSite:
+    """A small website for a test. `pages` maps a path to its HTML, in which PORT is replaced by the
+    port, or to a function that takes the request handler. `certificate` is a PEM file with its key.
+    `asked` collects the `host/path?query` of each request."""
 
     def __init__(self, pages, certificate=None):
         self.asked, self.is_over = [], threading.Event()
@@ -64,12 +64,13 @@ class SmallSite:
         self.server.server_close()
 
 
-def never_answer(handler):
+def hang_until_shutdown(handler):
     handler.server.is_over.wait()
 
 
-def run_flow(folder, flow, account, *more, is_whole=False, head=HEAD):
-    """Runs a flow. `flow` is its YAML from the key 登录 on, and `account` is {name: value}."""
+def run_robot_flow(folder, flow, account, *options, without_headless_shell=False, head=HEAD):
+    """Runs a robot flow. `flow` is the flow's YAML from the key 登录 (sign-in) on, and `account`
+    holds the robot's account settings as {name: value}."""
     folder = Path(folder)
     (folder / "flow.yaml").write_text(head + flow, "utf-8")
     (folder / "account.yaml").touch(0o600)
@@ -77,7 +78,7 @@ def run_flow(folder, flow, account, *more, is_whole=False, head=HEAD):
     (folder / "account.yaml").write_text("".join(lines), "utf-8")
     command = [PROGRAM, "robot", "run", folder / "flow.yaml", "--account", folder / "account.yaml"]
     command += ["--words", ROOT / "flows/words.yaml", "--folder", folder / "run"]
-    command += ["--browser", make_mapped_browser(folder, is_whole), *more]
+    command += ["--browser", write_chromium_wrapper(folder, without_headless_shell), *options]
     shutil.rmtree(folder / "run", ignore_errors=True)
     begun = time.monotonic()
     done = subprocess.run(

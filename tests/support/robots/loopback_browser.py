@@ -11,11 +11,11 @@ RULES = (
 )
 
 
-def make_mapped_browser(folder, is_whole=False):
+def write_chromium_wrapper(folder, without_headless_shell=False):
     """Writes a Chromium wrapper that resolves only the test sites, and returns its path for
-    --browser. With `is_whole`, the wrapper acts as if the headless shell were missing."""
-    program = Path(folder) / ("whole-chromium" if is_whole else "chromium")
-    for ending in [""] if is_whole else ["", "-headless-shell"]:
+    --browser. With `without_headless_shell`, the robot finds only the full Chromium."""
+    program = Path(folder) / ("whole-chromium" if without_headless_shell else "chromium")
+    for ending in [""] if without_headless_shell else ["", "-headless-shell"]:
         real, script = Path(f"/usr/bin/chromium{ending}"), Path(f"{program}{ending}")
         if real.exists():
             script.write_text(

@@ -1,8 +1,8 @@
 """Makes the PDFs that a judge would upload from a ZIP of drafts:
-`python3 -m support.court.sealed_drafts ZIP FOLDER printed|office|spoilt`.
+`python3 -m support.court.judgment_pdfs ZIP FOLDER printed|office|spoilt`.
 
 `printed` prints each draft's text and `office` has LibreOffice convert it. `spoilt` takes the first
-draft, and makes the files that go wrong."""
+draft, and makes faulty judgment files from it."""
 import html
 import io
 import re
@@ -16,25 +16,25 @@ from reportlab.pdfbase import cidfonts, pdfmetrics
 from reportlab.pdfgen.canvas import Canvas
 
 BODY = "word/document.xml"
-LINE, PAGE = 36, 32  # characters and lines
+LINE, PAGE = 36, 32  # characters per line, and lines per page
 
 
-def drafts_in(bundle: bytes) -> list[bytes]:
+def unzip_drafts(bundle: bytes) -> list[bytes]:
     with zipfile.ZipFile(io.BytesIO(bundle)) as files:
         return [files.read(name) for name in files.namelist() if name.endswith(".docx")]
 
 
-def paragraphs_of(draft: bytes) -> list[str]:
+def docx_paragraphs(draft: bytes) -> list[str]:
     with zipfile.ZipFile(io.BytesIO(draft)) as files:
         body = files.read(BODY).decode()
     return [html.unescape(re.sub("<[^>]*>", "", one)) for one in body.split("</w:p>")]
 
 
-def final_text(text: str) -> str:
+def remove_draft_marks(text: str) -> str:
     return re.sub(r"草\s*稿", "", text).replace("【请补充】", "略")
 
 
-def printed(text: str, password: str | None = None) -> bytes:
+def text_to_pdf(text: str, password: str | None = None) -> bytes:
     pdfmetrics.registerFont(cidfonts.UnicodeCIDFont("STSong-Light"))
     lines = [line for one in text.split("\n") for line in textwrap.wrap(one, LINE)]
     file = io.BytesIO()
@@ -49,46 +49,46 @@ def printed(text: str, password: str | None = None) -> bytes:
     return file.getvalue()
 
 
-def convert(drafts: list[bytes], folder: Path) -> None:
+def convert_with_libreoffice(drafts: list[bytes], folder: Path) -> None:
     for number, draft in enumerate(drafts):
         with (zipfile.ZipFile(io.BytesIO(draft)) as old,
               zipfile.ZipFile(folder / f"{number}.docx", "w") as new):
             for name in old.namelist():
-                new.writestr(name, final_text(old.read(name).decode()))
+                new.writestr(name, remove_draft_marks(old.read(name).decode()))
     subprocess.run(["soffice", f"-env:UserInstallation=file://{folder}/office", "--headless",
                     "--convert-to", "pdf", "--outdir", folder, *folder.glob("*.docx")],
                    check=True, capture_output=True)
 
 
-def spoil(draft: str) -> dict[str, bytes]:
+def make_faulty_judgments(draft: str) -> dict[str, bytes]:
     """Returns {name: content} of faulty judgment files made from one draft, in upload order. In the
     one that the court accepts, the judge has changed the principal."""
-    text = final_text(draft)
+    text = remove_draft_marks(draft)
     number = re.search(r"（\d{4}）.*?号", text)[0]
     front, lead_in, orders = text.partition("判决如下")
     changed = front + lead_in + re.sub(r"本金[\d,.]+", "本金12,345", orders)
     spaced = " ".join(number).replace("（", "(").replace("）", ")")
-    return {"0-别案": printed(text.replace(number, "（2020）鲁9922民初7号") + f"\n另见{number}"),
-            "1-无案号": printed(text.replace(number, "") + f"\n{number}"),
-            "2-扫描件": printed(""),
-            "3-加密": printed(text, "secret"),
-            "4-残缺": printed(text)[:-300],
-            "5-裁定书": printed(re.sub(r"判\s*决\s*书", "裁定书", text)),
-            "6-未定稿": printed(draft),
-            "7-改判": printed(changed.replace(number, spaced)),
-            "8-第二份": printed(text),
-            "9-文本": text.encode()}
+    return {"0-别案": text_to_pdf(text.replace(number, "（2020）鲁9922民初7号")
+                                + f"\n另见{number}"),
+            "1-无案号": text_to_pdf(text.replace(number, "") + f"\n{number}"),
+            "2-扫描件": text_to_pdf(""), "3-加密": text_to_pdf(text, "secret"),
+            "4-残缺": text_to_pdf(text)[:-300],
+            "5-裁定书": text_to_pdf(re.sub(r"判\s*决\s*书", "裁定书", text)),
+            "6-未定稿": text_to_pdf(draft), "7-改判": text_to_pdf(changed.replace(number, spaced)),
+            "8-第二份": text_to_pdf(text), "9-文本": text.encode()}
 
 
 def main() -> None:
-    drafts, folder, way = drafts_in(Path(sys.argv[1]).read_bytes()), Path(sys.argv[2]), sys.argv[3]
-    texts = ["\n".join(paragraphs_of(draft)) for draft in drafts]
+    drafts, folder, mode = unzip_drafts(Path(sys.argv[1]).read_bytes()), Path(
+        sys.argv[2]), sys.argv[3]
+    texts = ["\n".join(docx_paragraphs(draft)) for draft in drafts]
     folder.mkdir()
-    if way == "office":
-        convert(drafts, folder)
+    if mode == "office":
+        convert_with_libreoffice(drafts, folder)
         return
-    files = (spoil(texts[0]) if way == "spoilt"
-             else {f"{number}": printed(final_text(text)) for number, text in enumerate(texts)})
+    files = (make_faulty_judgments(texts[0]) if mode == "spoilt"
+             else {f"{number}": text_to_pdf(remove_draft_marks(text))
+                   for number, text in enumerate(texts)})
     for name, content in files.items():
         (folder / f"{name}.pdf").write_bytes(content)
 

@@ -1,8 +1,9 @@
-"""A guaranteed loan that stands at 100,625.98 on 12 January 2026. All people are invented."""
+"""An overdue loan with a guarantor, on which 100,625.98 yuan are owed on 12 January 2026. All
+people are invented."""
 from datetime import date
 from itertools import pairwise
 
-from support.loans.claim_examples import PARTY, Loan, push
+from support.loans.claim_examples import PARTY, ExampleLoan, push_example_loans
 
 LENT, MATURITY, PART, LAST_PART = "2025-01-06", "2025-12-22", "33541.99", "33542.00"
 GUARANTOR = {**PARTY, "role": "保证人", "name": "周建", "id_number": "379999196504102650",
@@ -10,7 +11,7 @@ GUARANTOR = {**PARTY, "role": "保证人", "name": "周建", "id_number": "37999
              "occurred_at": f"{LENT} 09:00:00"}
 
 
-def overdue_records():
+def overdue_loan_records():
     def record(kind, day, **fields):
         return {"event": f"{kind}-{day}-{fields.get('instalment')}", "source": "core",
                 "kind": f"loan.{kind}", "fields": {**fields, "occurred_at": f"{day} 09:00:00"}}
@@ -31,8 +32,8 @@ def overdue_records():
                              delivery="已送达", delivered_at="2026-01-05T15:00:00+08:00")]
 
 
-def push_example(port, n):
-    loan = Loan(n, overdue_records())
-    loan.add_papers(GUARANTOR, f"{loan.no}-G")
-    push(port, [loan])
+def push_guaranteed_loan(port, loan_number):
+    loan = ExampleLoan(loan_number, overdue_loan_records())
+    loan.add_party_records(GUARANTOR, f"{loan.no}-G")
+    push_example_loans(port, [loan])
     return loan

@@ -8,12 +8,12 @@ from support.consortium import ANSWER_S, PROGRAM
 LOOK_S = 1.3  # libcurl reads the clock once a second
 
 
-class JumpingClock:
+class AdjustableClock:
     def __init__(self, folder):
         self.file, self.ahead_s = folder / "clock", 0
         self.file.write_text("+0\n")
 
-    def pass_time(self, seconds):
+    def advance(self, seconds):
         """Advances the clock, and waits so that libcurl reads it both before and after the jump."""
         time.sleep(LOOK_S)
         self.ahead_s += seconds

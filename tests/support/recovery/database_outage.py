@@ -9,15 +9,15 @@ import time
 from pathlib import Path
 
 from support.consortium import free_ports
-from support.court.court_client import COURT, Platform, ndjson, suit
+from support.court.court_client import COURT, CourtPlatform, build_filing, ndjson
 from support.evidence_client import repayment
-from support.loans.scripted_loan import CourtStaff, Staff
+from support.loans.scripted_loan import CourtStaffClient, StaffClient
 from support.waiting import until
 
 ROOT = Path(__file__).resolve().parents[3]
 
 
-def ask(port, path, item=None):
+def http_request(port, path, item=None):
     """Returns (status, headers, body). A JSON body is decoded."""
     connection = http.client.HTTPConnection("127.0.0.1", port, timeout=240)
     connection.request("POST" if item else "GET", path, item and json.dumps(item).encode(),
@@ -29,7 +29,7 @@ def ask(port, path, item=None):
     return answer.status, answer.headers, json.loads(body) if is_json else body
 
 
-class OutageSetup(Platform):
+class DatabaseOutageSetup(CourtPlatform):
     def __init__(self):
         super().__init__()
         self.configs = {"bank": self.chain / "bank/config.yaml",
@@ -45,52 +45,55 @@ class OutageSetup(Platform):
 
     def start_services(self):
         self.start_all()
-        self.open_court()
-        self.people = [Staff(self.ports["bank"], self.configs["bank"], "ren", "operator"),
-                       CourtStaff(self.ports["court"], self.configs["court"], "li", "clerk", COURT)]
+        self.start_platform()
+        self.people = [StaffClient(self.ports["bank"], self.configs["bank"], "ren", "operator"),
+                       CourtStaffClient(self.ports["court"], self.configs["court"], "li", "clerk",
+                                        COURT)]
         for person in self.people:
             person.sign_in()
 
-    def pages_answer(self):
+    def are_staff_sessions_alive(self):
         return all(person.send("session")[0] == 200 for person in self.people)
 
-    def metrics(self):
-        return [ask(port + 1, "/metrics")[2] for port in self.ports.values()]
+    def fetch_metrics(self):
+        return [http_request(port + 1, "/metrics")[2] for port in self.ports.values()]
 
-    def count_alarmed(self, code):
+    def count_services_with_alarm(self, code):
         """Returns how many of the two processes, bank and platform, report the alarm `code`."""
-        standing = re.compile(rf'^guzheng_alarm{{.*code="{code}".*}} [1-9]', re.M)
-        return sum(bool(standing.search(text)) for text in self.metrics())
+        raised = re.compile(rf'^guzheng_alarm{{.*code="{code}".*}} [1-9]', re.M)
+        return sum(bool(raised.search(text)) for text in self.fetch_metrics())
 
-    def other_complaints(self):
+    def non_database_log_errors(self):
         """Returns the logged errors and alarms, except those about the database."""
         return [line for name in self.configs for line in self.complaints(name)
                 if "code=database_" not in line]
 
-    def push(self, number):
+    def push_repayment(self, number):
         """Pushes a repayment record to the bank. Returns (HTTP status, the record's ID or None)."""
-        status, _, body = ask(self.api_port, "/v1/evidence", repayment(number, f"HT-{number}"))
+        status, _, body = http_request(self.api_port, "/v1/evidence",
+                                       repayment(number, f"HT-{number}"))
         return status, body.get("id") if status in (200, 201) else None
 
-    def file(self, number):
-        status, _, body = self.filer().ask("POST", "/v1/filings", ndjson(suit(number)),
-                                           "application/x-ndjson")
+    def file_suit(self, number):
+        status, _, body = self.filing_client().ask("POST", "/v1/filings",
+                                                   ndjson(build_filing(number)),
+                                                   "application/x-ndjson")
         result = body["results"][0] if status == 200 else {}
         return status, result.get("status", {}).get("receipt")
 
 
-class Callers:
+class RetryingClients:
     """Client threads. Each retries one item until it is acknowledged, and then sends the next."""
 
     def __init__(self, send, count, pause_s):
         self.send, self.pause_s, self.is_over = send, pause_s, False
         self.acknowledged, self.statuses, self.times = {}, set(), []
-        self.threads = [threading.Thread(target=self.call, args=[n], daemon=True)
+        self.threads = [threading.Thread(target=self.send_until_stopped, args=[n], daemon=True)
                         for n in range(count)]
         for thread in self.threads:
             thread.start()
 
-    def call(self, caller):
+    def send_until_stopped(self, caller):
         for i in itertools.count():
             number, answer = f"C{caller}-{i}", None
             if self.is_over:
@@ -106,12 +109,12 @@ class Callers:
             self.acknowledged[number] = answer
             self.times.append(time.monotonic())
 
-    def go_on(self, more=10):
+    def wait_for_acknowledgements(self, more=10):
         """Waits until at least `more` further items have been acknowledged."""
         wanted = len(self.acknowledged) + len(self.threads) + more
         return until(lambda: len(self.acknowledged) >= wanted, seconds=180)
 
-    def longest_gap_s(self, since):
+    def longest_acknowledgement_gap_s(self, since):
         times = [since, *sorted(t for t in self.times[:] if t > since)]
         return max(b - a for a, b in itertools.pairwise(times))
 
@@ -124,29 +127,29 @@ class Callers:
         return had_called
 
 
-def check_pushed(check, chain, pushers):
+def check_no_record_lost(check, chain, pushers):
     def is_published():
         records = chain.status()["records"]
         return records["published"] == records["total"]
 
-    def number_of(identity):
-        return ask(chain.api_port, f"/v1/evidence/{identity}")[2].get("event_number")
+    def event_number_of(record_id):
+        return http_request(chain.api_port, f"/v1/evidence/{record_id}")[2].get("event_number")
 
     check("pushers met nothing but 503", pushers.stop() and pushers.statuses <= {200, 201, 503},
           pushers.statuses)
-    lost = [n for n, identity in pushers.acknowledged.items() if number_of(identity) != n]
+    lost = [n for n, record_id in pushers.acknowledged.items() if event_number_of(record_id) != n]
     check(f"all {len(pushers.acknowledged)} acknowledged records are there", not lost, lost[:5])
     check("and published", until(is_published), chain.status())
 
 
-def check_filed(check, chain, filers):
+def check_no_filing_lost(check, chain, filers):
     check("filers met no error", filers.stop() and filers.statuses <= {200, 429, 503},
           filers.statuses)
-    filer, held, after = chain.filer(), [], ""
+    filer, stored, after = chain.filing_client(), [], ""
     while (page := filer.get(f"/v1/filings?limit=1000{after}")[2])["filings"]:
-        held += [(f["reference"], f["receipt"]) for f in page["filings"]]
+        stored += [(f["reference"], f["receipt"]) for f in page["filings"]]
         after = f"&after={page['next']}"
     check(f"the platform has the {len(filers.acknowledged)} acknowledged filings, each once",
-          sorted(held) == sorted(filers.acknowledged.items()), len(held))
+          sorted(stored) == sorted(filers.acknowledged.items()), len(stored))
     check("and their receipts are on the chain", all(
-        until(lambda r=r: filer.get(f"/v1/filings/{r}/certificate")[0] == 200) for r, _ in held))
+        until(lambda r=r: filer.get(f"/v1/filings/{r}/certificate")[0] == 200) for r, _ in stored))
