@@ -9,7 +9,6 @@ program of commit 413e2156, which sends no files. run-bench.sh builds it.
 
     GUZHENG=build/guzheng BENCH_EARLIER=PROGRAM bench/bench_case_numbers.py [SUITS]
 """
-import json
 import os
 import subprocess
 import sys
@@ -29,7 +28,8 @@ from support.court.court_services import PASSWORD, CourtServices, filing_statuse
 from support.page_client import PageClient
 from support.waiting import until
 
-from table import LINE, head, row
+from earlier import IS_EARLIER, NAME, compare, measure_earlier
+from table import head, row
 
 SUITS = int(sys.argv[1]) if len(sys.argv) > 1 else 200
 DRAFTED_TOGETHER = 10  # as web/src/bank/suits/drafting.ts
@@ -109,7 +109,7 @@ def wait_for_files(chain: Consortium) -> int:
     return int(states[2])
 
 
-def measure(*, has_files: bool) -> dict[str, Any]:
+def measure() -> dict[str, Any]:
     with Consortium() as chain:
         courts, desk, port = CourtServices(chain, loans=0), ManyLoans(chain), free_ports(1)
         configure_case_system(chain, court_step_s=0)
@@ -139,39 +139,22 @@ def measure(*, has_files: bool) -> dict[str, Any]:
                 post(clerks[status["court"]], f"filings/ccb.sd/{reference}/acts", {"act": "accept"})
             wait_for_filings(chain, "CAST(status AS TEXT) LIKE '%\"case_number\"%'")
         numbered = time.monotonic()
-        files = wait_for_files(chain) if has_files else 0
+        files = 0 if IS_EARLIER else wait_for_files(chain)
         files_s = time.monotonic() - numbered
         if len({status["case_number"] for status in filing_statuses(desk).values()}) != SUITS:
             sys.exit("not every suit has a case number of its own")
     return {"steps": watch.steps, "used": watch.used, "files": files, "files_s": files_s}
 
 
-def measure_earlier() -> dict[str, float]:
-    """The harness reads the program's path once, so the peer needs a process of its own."""
-    if not (program := os.environ.get("BENCH_EARLIER")):
-        return {}
-    done = subprocess.run([sys.executable, __file__, str(SUITS), "--peer"], check=True,
-                          stdout=subprocess.PIPE, env={**os.environ, "GUZHENG": program})
-    return dict(json.loads(done.stdout)["steps"])
-
-
-def compare(work: str, seconds: float, earlier: float, bar: str = "") -> None:
-    print(LINE.format(work, f"{seconds:.1f}", f"{earlier:.1f}" if earlier else "-",
-                      f"{seconds / earlier:.2f}" if earlier else "-", bar), flush=True)
-
-
 def main() -> None:
-    if "--peer" in sys.argv:
-        print(json.dumps(measure(has_files=False)))
-        return
-    head("from draft to case number, seconds", "413e2156")
-    earlier, ours = measure_earlier(), measure(has_files=True)
+    head("from draft to case number, seconds", NAME)
+    earlier, ours = measure_earlier(measure).get("steps", {}), measure()
     total = sum(ours["steps"].values())
     row(f"{SUITS} suits, review not counted", f"{total:.1f}", 0,
         "at most 60" if SUITS == 200 else "")
-    compare("  the same beside the peer", total, sum(earlier.values()), "at most 1 x")
+    compare("  the same beside the peer", total, sum(earlier.values()), "at most 0.8 x")
     for name, seconds in ours["steps"].items():
-        compare(f"  {name}", seconds, earlier.get(name, 0))
+        compare(f"  {name}", seconds, earlier.get(name))
     for name, seconds in ours["used"].items():
         row(f"  of processor, {name}", f"{seconds:.1f}")
     row(f"then until their {ours['files']} files are sent", f"{ours['files_s']:.1f}", 0,

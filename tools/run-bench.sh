@@ -20,9 +20,14 @@ else
     echo
 fi
 
-# bench_case_numbers.py compares with the program before the case file was sent. It is built once.
+# The benchmarks that import bench/earlier.py compare with an earlier release. It is built once.
 earlier=$build/bench-413e2156
-if [ -z "${BENCH_EARLIER:-}" ] && [[ $# -eq 0 || " $* " == *" case_numbers "* ]]; then
+needs_earlier() {
+    local noun
+    for noun; do grep -qs '^from earlier ' "bench/bench_$noun.py" && return; done
+    [ $# -eq 0 ]
+}
+if [ -z "${BENCH_EARLIER:-}" ] && needs_earlier "$@"; then
     mkdir -p "$earlier"
     if [ -x "$earlier/build/guzheng" ] || { git archive 413e2156 | tar -x -C "$earlier" &&
         make -C "$earlier" build BUILD=build; } >"$data/earlier" 2>&1; then
