@@ -9,7 +9,6 @@ program of commit 413e2156, which sends no files. run-bench.sh builds it.
 
     GUZHENG=build/guzheng BENCH_EARLIER=PROGRAM bench/bench_case_numbers.py [SUITS]
 """
-import json
 import os
 import subprocess
 import sys
@@ -19,24 +18,25 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-from support.bank.audit_log import add_account
-from support.bank.bank_pages import Pages
-from support.bank.case_commands import PASSWORDS, Desk
+from support.bank.audit_log import add_staff_account
+from support.bank.bank_pages import BankPageClient
+from support.bank.case_commands import PASSWORDS, CaseCommands
 from support.bank.filing_bank import COURTS
 from support.consortium import ROOT, Consortium, free_ports
 from support.court.court_commands import configure_case_system
-from support.court.courts import PASSWORD, Courts, filings
+from support.court.court_services import PASSWORD, CourtServices, filing_statuses
 from support.page_client import PageClient
 from support.waiting import until
 
-from table import LINE, head, row
+from earlier import IS_EARLIER, NAME, compare, measure_earlier
+from table import head, row
 
 SUITS = int(sys.argv[1]) if len(sys.argv) > 1 else 200
 DRAFTED_TOGETHER = 10  # as web/src/bank/suits/drafting.ts
 PATIENCE_S = 1800
 
 
-class ManyLoans(Desk):  # type: ignore[misc]
+class ManyLoans(CaseCommands):  # type: ignore[misc]
     branch = "云汀分行"
 
     def write_loans(self, folder: Path, now: int) -> None:
@@ -72,17 +72,18 @@ def post(client: PageClient, path: str, body: dict[str, Any]) -> Any:
     return answer
 
 
-def sign_in_clerks(courts: Courts, port: int) -> dict[str, PageClient]:
+def sign_in_clerks(courts: CourtServices, port: int) -> dict[str, PageClient]:
     clerks = {}
     for code in (court["code"] for court in COURTS):
         name = f"clerk-{code[1:]}"
-        add_account(courts.place / "platform.yaml", name, name, "clerk", code, PASSWORD, ("court",))
+        add_staff_account(courts.place / "platform.yaml", name, name, "clerk", code, PASSWORD,
+                          ("court",))
         clerks[code] = PageClient(port, "court")
         clerks[code].start_session(user=name, password=PASSWORD)
     return clerks
 
 
-def draft(officer: Pages, loans: list[str]) -> list[str]:
+def draft(officer: BankPageClient, loans: list[str]) -> list[str]:
     drafts = [row for at in range(0, len(loans), DRAFTED_TOGETHER) for row in
               post(officer, "drafts", {"loans": loans[at:at + DRAFTED_TOGETHER]})["drafts"]]
     if others := [row for row in drafts if row["outcome"] != "drafted"]:
@@ -108,9 +109,9 @@ def wait_for_files(chain: Consortium) -> int:
     return int(states[2])
 
 
-def measure(*, has_files: bool) -> dict[str, Any]:
+def measure() -> dict[str, Any]:
     with Consortium() as chain:
-        courts, desk, port = Courts(chain, loans=0), ManyLoans(chain), free_ports(1)
+        courts, desk, port = CourtServices(chain, loans=0), ManyLoans(chain), free_ports(1)
         configure_case_system(chain, court_step_s=0)
         with open(courts.place / "platform.yaml", "a", encoding="utf-8") as config:
             config.write(f"pages_port: {port}\n")
@@ -119,7 +120,8 @@ def measure(*, has_files: bool) -> dict[str, Any]:
         desk.set_up()
         clerks, watch = sign_in_clerks(courts, port), Stopwatch(chain)
         desk.ask("yu", "list")  # Afterwards every loan is screened.
-        officer, reviewer = (Pages(courts.pages_port, n, PASSWORDS[n]) for n in ("yu", "feng"))
+        officer, reviewer = (BankPageClient(courts.pages_port, n, PASSWORDS[n])
+                             for n in ("yu", "feng"))
         loans = until(lambda: officer.ask("GET", "suits")[1]["loans"],
                       lambda listed: len(listed) == SUITS)
         with watch.step("drafted"):
@@ -131,45 +133,28 @@ def measure(*, has_files: bool) -> dict[str, Any]:
             if refused := post(officer, "filings/site", {"references": references})["refused"]:
                 sys.exit(f"a suit was not filed: {refused[0]}")
             wait_for_filings(chain, "length(receipt) > 0")
-        received = filings(desk)
+        received = filing_statuses(desk)
         with watch.step("accepted, until the last number"):
             for reference, status in received.items():
                 post(clerks[status["court"]], f"filings/ccb.sd/{reference}/acts", {"act": "accept"})
             wait_for_filings(chain, "CAST(status AS TEXT) LIKE '%\"case_number\"%'")
         numbered = time.monotonic()
-        files = wait_for_files(chain) if has_files else 0
+        files = 0 if IS_EARLIER else wait_for_files(chain)
         files_s = time.monotonic() - numbered
-        if len({status["case_number"] for status in filings(desk).values()}) != SUITS:
+        if len({status["case_number"] for status in filing_statuses(desk).values()}) != SUITS:
             sys.exit("not every suit has a case number of its own")
     return {"steps": watch.steps, "used": watch.used, "files": files, "files_s": files_s}
 
 
-def measure_earlier() -> dict[str, float]:
-    """The harness reads the program's path once, so the peer needs a process of its own."""
-    if not (program := os.environ.get("BENCH_EARLIER")):
-        return {}
-    done = subprocess.run([sys.executable, __file__, str(SUITS), "--peer"], check=True,
-                          stdout=subprocess.PIPE, env={**os.environ, "GUZHENG": program})
-    return dict(json.loads(done.stdout)["steps"])
-
-
-def compare(work: str, seconds: float, earlier: float, bar: str = "") -> None:
-    print(LINE.format(work, f"{seconds:.1f}", f"{earlier:.1f}" if earlier else "-",
-                      f"{seconds / earlier:.2f}" if earlier else "-", bar), flush=True)
-
-
 def main() -> None:
-    if "--peer" in sys.argv:
-        print(json.dumps(measure(has_files=False)))
-        return
-    head("from draft to case number, seconds", "413e2156")
-    earlier, ours = measure_earlier(), measure(has_files=True)
+    head("from draft to case number, seconds", NAME)
+    earlier, ours = measure_earlier(measure).get("steps", {}), measure()
     total = sum(ours["steps"].values())
     row(f"{SUITS} suits, review not counted", f"{total:.1f}", 0,
         "at most 60" if SUITS == 200 else "")
-    compare("  the same beside the peer", total, sum(earlier.values()), "at most 1 x")
+    compare("  the same beside the peer", total, sum(earlier.values()), "at most 0.8 x")
     for name, seconds in ours["steps"].items():
-        compare(f"  {name}", seconds, earlier.get(name, 0))
+        compare(f"  {name}", seconds, earlier.get(name))
     for name, seconds in ours["used"].items():
         row(f"  of processor, {name}", f"{seconds:.1f}")
     row(f"then until their {ours['files']} files are sent", f"{ours['files_s']:.1f}", 0,
