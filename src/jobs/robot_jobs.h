@@ -22,7 +22,7 @@ struct robot_results_job_options {
     /* Leave this context's OCR reader unset; the job points it at `reader` below. */
     struct result_gathering_context gathering;
     /* The OCR reader for scanned documents, which is passed in unopened. */
-    struct paper_reader             reader;
+    struct document_ocr_reader      reader;
 };
 
 /* The job that follows filings made by robots on courts' websites. It updates each filing with its

@@ -292,7 +292,7 @@ static enum gz_err get_verification_report(void *ctx, struct page_call *call, js
 {
     PARTY_CALL(SERVICE_REQUIRED);
     const enum gz_err e = verification_report_pdf(
-        &p.session->party_case, (struct paper_reader){READER_DEFENDANT, p.defendant->position},
+        &p.session->party_case, (struct document_viewer){READER_DEFENDANT, p.defendant->position},
         &call->reply->body);
     TRY(e == GZ_MISSING ? refuse(&call->why, e, REPORT_PDF_MISSING) : e);
     return set_file_reply_content_type(call, answer);
@@ -578,8 +578,8 @@ static enum gz_err send_codefendant_document_file(void *ctx, struct page_call *c
                                                   json_t                    **answer)
 {
     PARTY_CALL(SERVICE_REQUIRED);
-    const struct paper_reader reader = {READER_DEFENDANT, p.defendant->position};
-    uint64_t                  number = 0;
+    const struct document_viewer reader = {READER_DEFENDANT, p.defendant->position};
+    uint64_t                     number = 0;
     (void)!text_to_u64(call->path_values[1], INT32_MAX, &number);
     const struct case_defendant *author =
         case_defendant_at_position(&p.session->party_case, number_in_path(call));

@@ -249,8 +249,8 @@ static enum gz_err add_codefendant_document_to_list(const struct case_with_defen
 enum gz_err codefendant_documents_json(const struct case_with_defendants *c,
                                        const struct case_defendant *d, json_t **out)
 {
-    DEFER(json_unref) json_t *list = json_array();
-    const struct paper_reader reader = {READER_DEFENDANT, d->position};
+    DEFER(json_unref) json_t    *list = json_array();
+    const struct document_viewer reader = {READER_DEFENDANT, d->position};
     for (const struct case_defendant *o = c->defendants; o < c->defendants + c->defendants_n; o++) {
         DEFER(json_unref) json_t *papers = json_array();
         int                       withheld = 0;

@@ -407,7 +407,7 @@ enum gz_err filing_review_read_file(const struct court_staff_context *d, struct 
     if (bytes_eq(sm3, BYTES_LIT("report.pdf"))) {
         DEFER(case_with_defendants_fini) struct case_with_defendants c = {0};
         TRY(case_with_defendants_load(&c, d, f.id));
-        return verification_report_pdf(&c, (struct paper_reader){READER_COURT, 0}, out);
+        return verification_report_pdf(&c, (struct document_viewer){READER_COURT, 0}, out);
     }
     if (bytes_eq(sm3, BYTES_LIT("receipt"))) {
         DEFER(court_status_fini) struct court_status status = {0};

@@ -251,7 +251,7 @@ static enum gz_err render_plaintiff_report_pdf(const struct court_staff_context 
 {
     DEFER(case_with_defendants_fini) struct case_with_defendants c = {0};
     TRY(case_with_defendants_load(&c, d, f->id));
-    return verification_report_pdf(&c, (struct paper_reader){READER_PLAINTIFF, 0}, out);
+    return verification_report_pdf(&c, (struct document_viewer){READER_PLAINTIFF, 0}, out);
 }
 
 enum gz_err court_get_verification_report_pdf(void *ctx, const struct http_request *r,

@@ -211,7 +211,7 @@ static bool is_document_needed_for_suit(const json_t *collected_items, const jso
     return true;
 }
 
-static enum gz_err open_ocr_engine(struct paper_reader *r, struct buf *why)
+static enum gz_err open_ocr_engine(struct document_ocr_reader *r, struct buf *why)
 {
     DEFER(buf_fini) struct buf rules = {0};
     TRY(recognition_open(r->engine, 1, &r->r, why));
@@ -222,7 +222,7 @@ static enum gz_err open_ocr_engine(struct paper_reader *r, struct buf *why)
 
 /* Opens the OCR engine if needed. Without it, documents are still kept and staff enter their
  * content. Every call tries again, since the engine may be installed while the bank runs. */
-static bool ensure_ocr_engine_open(struct paper_reader *r)
+static bool ensure_ocr_engine_open(struct document_ocr_reader *r)
 {
     DEFER(buf_fini) struct buf why = {0};
     if (r->r != NULL || open_ocr_engine(r, &why) == GZ_OK) return true;
@@ -234,7 +234,7 @@ static bool ensure_ocr_engine_open(struct paper_reader *r)
     return false;
 }
 
-void ocr_reader_close(struct paper_reader *r)
+void ocr_reader_close(struct document_ocr_reader *r)
 {
     if (r->r != NULL) recognition_close(&r->r);
 }
@@ -258,9 +258,9 @@ static enum gz_err add_id_documents_matched_to_parties(const struct download_ocr
 enum gz_err ocr_file_into_collected_data(const struct download_ocr_context *r, const json_t *file,
                                          struct bytes content)
 {
-    struct paper_reader       *reader = r->reader;
-    DEFER(json_unref) json_t  *read = NULL, *contract = NULL;
-    DEFER(buf_fini) struct buf why = {0};
+    struct document_ocr_reader *reader = r->reader;
+    DEFER(json_unref) json_t   *read = NULL, *contract = NULL;
+    DEFER(buf_fini) struct buf  why = {0};
     DEFER(json_unref)
     json_t *place =
         json_pack("{s:O, s:O, s:O}", "page", json_object_get(file, "page"), "at",

@@ -7,7 +7,7 @@
 #include "document/recognition/recognition.h"
 
 /* The OCR engine, which is opened when the first document arrives. */
-struct paper_reader {
+struct document_ocr_reader {
     /* The configured OCR engine and the path of its rules file. "" selects the built-in default. */
     const char                *engine, *rules;
     struct recognition_engine *r; /* The open OCR engine, or NULL. */
@@ -15,12 +15,12 @@ struct paper_reader {
 };
 /* Closes the OCR engine to free its resources. It may be called whenever no document is being
  * read. */
-void ocr_reader_close(struct paper_reader *r);
+void ocr_reader_close(struct document_ocr_reader *r);
 
 /* The context for reading the documents that robots downloaded for one loan. All members are
  * borrowed. */
 struct download_ocr_context {
-    struct paper_reader                     *reader;
+    struct document_ocr_reader              *reader;
     const struct robot_task_context         *task_context;
     struct bytes                             contract_no;
     const struct collected_page_data_output *output;

@@ -11,8 +11,9 @@ struct result_gathering_context {
      * connection. */
     struct robot_task_context task_context;
     struct fonts             *fonts;
-    struct paper_reader      *ocr_reader; /* OCR for images and contracts. The caller closes it. */
-    void                     *ctx;
+    struct document_ocr_reader
+         *ocr_reader; /* OCR for images and contracts. The caller closes it. */
+    void *ctx;
     /* Called after the collected data was recorded as evidence, so that the record can be published
      * on the chain. */
     void (*on_recorded)(void *ctx);

@@ -17,7 +17,8 @@ enum {
     BELOW_MIDDLE = 28,
 };
 
-static bool pixel_column_has_seal_ink(const struct text_line *l, int column, int top, int bottom)
+static bool pixel_column_has_seal_ink(const struct ocr_text_line *l, int column, int top,
+                                      int bottom)
 {
     int inked = 0;
     for (int row = top; row < bottom; row++) {
@@ -27,19 +28,19 @@ static bool pixel_column_has_seal_ink(const struct text_line *l, int column, int
     return inked >= INK_ROWS_MIN;
 }
 
-static bool pixel_rows_have_seal_ink(const struct text_line *l, int top, int bottom)
+static bool pixel_rows_have_seal_ink(const struct ocr_text_line *l, int top, int bottom)
 {
     for (int column = 0; column < l->strip.width; column++)
         if (pixel_column_has_seal_ink(l, column, top, bottom)) return true;
     return false;
 }
 
-static float pixel_column_to_width_fraction(const struct text_line *l, int column)
+static float pixel_column_to_width_fraction(const struct ocr_text_line *l, int column)
 {
     return line_image_column_to_distance(&l->strip, &l->place, (float)column) / l->place.width;
 }
 
-void line_mark_part_under_seal(struct text_line *l)
+void line_mark_part_under_seal(struct ocr_text_line *l)
 {
     int first = 0, end = l->unfaded.width;
     if (end != l->strip.width || l->place.width <= 0) return;
@@ -75,7 +76,7 @@ static uint32_t previous_non_punctuation_rune(struct bytes text, size_t *at)
     return 0;
 }
 
-void line_mark_where_readings_differ(struct text_line *l, struct bytes second_reading)
+void line_mark_where_readings_differ(struct ocr_text_line *l, struct bytes second_reading)
 {
     const struct bytes text = buf_bytes(&l->text);
     size_t             front = 0, back = text.n, other_at = 0;

@@ -16,7 +16,7 @@ struct page_ocr_text editable_page_new_empty(const struct page_ocr_text *from)
 /* Inserts an empty line before line `at`. */
 static enum gz_err editable_page_insert_empty_line(struct page_ocr_text *d, size_t at)
 {
-    struct text_line *lines = realloc(d->lines, (d->n + 1) * sizeof *lines);
+    struct ocr_text_line *lines = realloc(d->lines, (d->n + 1) * sizeof *lines);
     if (lines == NULL) return GZ_MEMORY;
     d->lines = lines;
     struct deskewed_line_position *places = realloc(d->places, (d->n + 1) * sizeof *places);
@@ -24,13 +24,13 @@ static enum gz_err editable_page_insert_empty_line(struct page_ocr_text *d, size
     d->places = places;
     memmove(lines + at + 1, lines + at, (d->n - at) * sizeof *lines);
     memmove(places + at + 1, places + at, (d->n - at) * sizeof *places);
-    lines[at] = (struct text_line){0};
+    lines[at] = (struct ocr_text_line){0};
     d->n++;
     return GZ_OK;
 }
 
 /* Counts the characters before byte offset `at`, ignoring spaces. */
-static size_t count_characters_before(const struct text_line *l, size_t at)
+static size_t count_characters_before(const struct ocr_text_line *l, size_t at)
 {
     size_t n = 0;
     for (size_t i = 0; i < at; i++) n += l->text.p[i] != ' ' && (l->text.p[i] & 0xc0) != 0x80;
@@ -38,13 +38,14 @@ static size_t count_characters_before(const struct text_line *l, size_t at)
 }
 
 /* Copies a line from byte offset `at` on. *out must be empty. */
-static enum gz_err copy_line_from_offset(struct text_line *l, size_t at, struct text_line *out)
+static enum gz_err copy_line_from_offset(struct ocr_text_line *l, size_t at,
+                                         struct ocr_text_line *out)
 {
-    *out = (struct text_line){.place = l->place,
-                              .stamped = l->stamped,
-                              .disputed = l->disputed,
-                              .rules = l->rules,
-                              .origin = l->origin};
+    *out = (struct ocr_text_line){.place = l->place,
+                                  .stamped = l->stamped,
+                                  .disputed = l->disputed,
+                                  .rules = l->rules,
+                                  .origin = l->origin};
     for (size_t i = count_characters_before(l, at); i < l->middles.n; i++)
         out->middles.list[out->middles.n++] =
             l->middles.list[i] - line_relative_x_at_offset(l, at) * l->place.width;
@@ -56,7 +57,7 @@ enum gz_err editable_page_append_line(struct page_ocr_text *d, struct page_ocr_t
                                       size_t line)
 {
     TRY(editable_page_insert_empty_line(d, d->n));
-    struct text_line *l = &d->lines[d->n - 1];
+    struct ocr_text_line *l = &d->lines[d->n - 1];
     d->places[d->n - 1] = from->places[line];
     TRY(copy_line_from_offset(&from->lines[line], 0, l));
     if (l->origin == NULL) l->origin = &from->lines[line];
@@ -65,7 +66,7 @@ enum gz_err editable_page_append_line(struct page_ocr_text *d, struct page_ocr_t
 
 enum gz_err editable_page_set_line_text(struct page_ocr_text *d, size_t line, struct bytes text)
 {
-    struct text_line *l = &d->lines[line];
+    struct ocr_text_line *l = &d->lines[line];
     l->text.n = l->sure.n = l->middles.n = 0;
     TRY(buf_add(&l->text, text));
     while (l->sure.n < text.n) TRY(buf_add_byte(&l->sure, 100));
@@ -85,7 +86,7 @@ enum gz_err editable_page_insert_line(struct page_ocr_text *d, size_t at, struct
 
 /* Estimates the horizontal position of byte offset `at`, as a fraction of the line's width, when
  * character positions are unknown. Chinese characters count as twice as wide as others. */
-static float estimate_relative_x_at_offset(const struct text_line *l, size_t at)
+static float estimate_relative_x_at_offset(const struct ocr_text_line *l, size_t at)
 {
     const struct bytes text = buf_bytes(&l->text);
     float              before = 0, all = 0;
@@ -98,12 +99,12 @@ static float estimate_relative_x_at_offset(const struct text_line *l, size_t at)
     return all == 0 ? 0 : before / all;
 }
 
-static float pixel_x_to_fraction_of_line(const struct text_line *l, float x)
+static float pixel_x_to_fraction_of_line(const struct ocr_text_line *l, float x)
 {
     return fminf(fmaxf(x / l->place.width, 0), 1);
 }
 
-float line_relative_x_at_offset(const struct text_line *l, size_t at)
+float line_relative_x_at_offset(const struct ocr_text_line *l, size_t at)
 {
     const size_t k = count_characters_before(l, at);
     if (at == 0 || at >= l->text.n || k >= l->middles.n)
@@ -114,7 +115,7 @@ float line_relative_x_at_offset(const struct text_line *l, size_t at)
 
 /* Returns where the character before byte offset `at` ends, as a fraction of the line's width. Any
  * gap after that character is excluded. */
-static float relative_x_of_previous_char_end(const struct text_line *l, size_t at)
+static float relative_x_of_previous_char_end(const struct ocr_text_line *l, size_t at)
 {
     const size_t k = count_characters_before(l, at);
     if (k == 0 || k > l->middles.n) return line_relative_x_at_offset(l, at);
@@ -122,7 +123,7 @@ static float relative_x_of_previous_char_end(const struct text_line *l, size_t a
                  pixel_x_to_fraction_of_line(l, l->middles.list[k - 1] + 0.45f * l->place.height));
 }
 
-struct slanted_box line_box_between_fractions(const struct text_line *l, float from, float to)
+struct slanted_box line_box_between_fractions(const struct ocr_text_line *l, float from, float to)
 {
     struct slanted_box b = l->place;
     const float        shift = ((from + to) / 2 - 0.5f) * b.width;
@@ -134,7 +135,7 @@ struct slanted_box line_box_between_fractions(const struct text_line *l, float f
 enum gz_err editable_page_split_line(struct page_ocr_text *d, size_t line, size_t at)
 {
     TRY(editable_page_insert_empty_line(d, line + 1));
-    struct text_line              *first = &d->lines[line], *rest = first + 1;
+    struct ocr_text_line          *first = &d->lines[line], *rest = first + 1;
     struct deskewed_line_position *p = &d->places[line];
     const float                    share = line_relative_x_at_offset(first, at),
                 end = relative_x_of_previous_char_end(first, at);
@@ -175,7 +176,7 @@ void mark_used_source_lines_for_reread(const struct page_ocr_text *d)
         if (d->lines[i].is_used && d->lines[i].origin != NULL) d->lines[i].origin->is_used = true;
 }
 
-void line_cap_confidence_as_doubtful(struct text_line *l)
+void line_cap_confidence_as_doubtful(struct ocr_text_line *l)
 {
     for (size_t i = 0; i < l->sure.n; i++)
         if (l->sure.p[i] > DOUBT_PERCENT) l->sure.p[i] = DOUBT_PERCENT;

@@ -30,9 +30,9 @@ static inline struct bytes page_text_of_line(const struct page_ocr_text *t, size
     return buf_bytes(&t->lines[line].text);
 }
 /* Returns the horizontal position of byte offset `at` as a fraction of the line's width. */
-float line_relative_x_at_offset(const struct text_line *l, size_t at);
+float line_relative_x_at_offset(const struct ocr_text_line *l, size_t at);
 /* Caps the confidence of all characters of the line at DOUBT_PERCENT. */
-void  line_cap_confidence_as_doubtful(struct text_line *l);
+void  line_cap_confidence_as_doubtful(struct ocr_text_line *l);
 
 static inline float line_position_middle_y(const struct deskewed_line_position *p)
 {
@@ -47,4 +47,4 @@ bool               line_positions_share_row(const struct deskewed_line_position 
 /* Returns the nearest line to the right in the same row, or t->n if there is none. */
 size_t             find_next_line_in_row(const struct page_ocr_text *t, size_t line);
 /* Returns the part of a line's box between two fractions (0 to 1) of its width. */
-struct slanted_box line_box_between_fractions(const struct text_line *l, float from, float to);
+struct slanted_box line_box_between_fractions(const struct ocr_text_line *l, float from, float to);

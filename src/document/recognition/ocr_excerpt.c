@@ -15,7 +15,7 @@ void ocr_excerpt_fini(struct ocr_excerpt *e)
 enum gz_err ocr_excerpt_append_line_part(struct ocr_excerpt *e, unsigned page, size_t line,
                                          size_t from, size_t to)
 {
-    const struct text_line        *l = &e->paper->pages[page].lines[line];
+    const struct ocr_text_line    *l = &e->paper->pages[page].lines[line];
     const struct ocr_excerpt_piece piece = {page, line, from, e->text.n};
     TRY(buf_add(&e->pieces, (struct bytes){(const uint8_t *)&piece, sizeof piece}));
     TRY(buf_add(&e->text, bytes_slice(buf_bytes(&l->text), from, to)));
@@ -99,9 +99,9 @@ struct ocr_text_region ocr_excerpt_locate_on_page(const struct ocr_excerpt *e, s
         const size_t                    end = i + 1 < n ? pieces[i + 1].excerpt_offset : e->text.n;
         if (end <= from || p->excerpt_offset >= to || (s.page != 0 && s.page != p->page + 1))
             continue;
-        const struct text_line *l = &e->paper->pages[p->page].lines[p->line];
-        const size_t            a = from > p->excerpt_offset ? from - p->excerpt_offset : 0;
-        const size_t            b = (to < end ? to : end) - p->excerpt_offset;
+        const struct ocr_text_line *l = &e->paper->pages[p->page].lines[p->line];
+        const size_t                a = from > p->excerpt_offset ? from - p->excerpt_offset : 0;
+        const size_t                b = (to < end ? to : end) - p->excerpt_offset;
         s.page = p->page + 1;
         const struct slanted_box part =
             line_box_between_fractions(l, line_relative_x_at_offset(l, p->line_offset + a),

@@ -21,9 +21,9 @@ enum cell_layout_warning {
     CELL_LABEL_REPEATED, /* The label appears again with a different value. */
 };
 struct ocr_excerpt {
-    struct paper *paper;
-    struct buf    text, confidences; /* The text, and the OCR confidence of its characters. */
-    struct buf    pieces;            /* Array of struct ocr_excerpt_piece. */
+    struct scanned_document *paper;
+    struct buf text, confidences; /* The text, and the OCR confidence of its characters. */
+    struct buf pieces;            /* Array of struct ocr_excerpt_piece. */
     enum cell_layout_warning layout_warning;
 };
 void ocr_excerpt_fini(struct ocr_excerpt *e); /* Frees the excerpt's buffers. Use with DEFER. */

@@ -68,7 +68,7 @@ static enum gz_err detect_lines_rotating_if_sideways(const struct ocr_models *r,
 }
 
 enum gz_err line_read_with_fast_model(const struct ocr_models *r, const struct picture *p,
-                                      struct text_line *l)
+                                      struct ocr_text_line *l)
 {
     TRY(line_image_cut_from_page(p, &l->place, &l->strip));
     l->is_read = r->fast_reader == NULL;
@@ -103,7 +103,7 @@ static enum gz_err append_characters_that_must_match(struct bytes text, bool is_
 
 /* Lowers the OCR confidence of bytes [from, to) of a line. The offsets skip all characters that
  * must_match_in_both_ocr_readings rejects. */
-static void lower_character_confidence(struct text_line *l, size_t from, size_t to)
+static void lower_character_confidence(struct ocr_text_line *l, size_t from, size_t to)
 {
     const uint8_t      most = l->is_brought ? SHOWN_OTHERWISE : DOUBT_PERCENT;
     const struct bytes text = buf_bytes(&l->text);
@@ -120,8 +120,8 @@ static void lower_character_confidence(struct text_line *l, size_t from, size_t 
 /* Lowers the confidence of the characters in which the line differs from its second reading,
  * `second_reading`. Where the line lacks characters, the confidence of those beside the gap is
  * lowered. */
-static enum gz_err lower_confidence_where_differing(struct text_line *l,
-                                                    struct bytes      second_reading)
+static enum gz_err lower_confidence_where_differing(struct ocr_text_line *l,
+                                                    struct bytes          second_reading)
 {
     DEFER(buf_fini) struct buf a = {0}, b = {0};
     size_t                     same = 0, same_behind = 0;
@@ -141,10 +141,10 @@ static enum gz_err lower_confidence_where_differing(struct text_line *l,
  * erases strokes under it. If the text is the same, each character gets the higher of its two
  * confidences. */
 static enum gz_err reread_line_from_unfaded_image(const struct text_line_ocr_model *r,
-                                                  struct text_line                 *l)
+                                                  struct ocr_text_line             *l)
 {
-    DEFER(text_line_fini) struct text_line sealed = {.place = l->place, .strip = l->unfaded};
-    bool                                   is_sure = true;
+    DEFER(text_line_fini) struct ocr_text_line sealed = {.place = l->place, .strip = l->unfaded};
+    bool                                       is_sure = true;
     l->unfaded = (struct line_image){0};
     for (size_t i = 0; i < l->sure.n; i++) is_sure &= l->sure.p[i] >= RECOGNITION_SURE_PERCENT;
     if (is_sure || sealed.strip.width == 0) return GZ_OK;
@@ -155,14 +155,15 @@ static enum gz_err reread_line_from_unfaded_image(const struct text_line_ocr_mod
     return GZ_OK;
 }
 
-static enum gz_err reread_and_compare_line(const struct text_line_ocr_model *r, struct text_line *l)
+static enum gz_err reread_and_compare_line(const struct text_line_ocr_model *r,
+                                           struct ocr_text_line             *l)
 {
-    DEFER(text_line_fini) struct text_line other = {.text = l->text, .sure = l->sure};
+    DEFER(text_line_fini) struct ocr_text_line other = {.text = l->text, .sure = l->sure};
     l->text = l->sure = (struct buf){0};
     TRY(text_line_run_ocr(r, l));
     TRY(reread_line_from_unfaded_image(r, l));
     if (l->is_brought) {
-        const struct text_line seen = {.text = l->text, .sure = l->sure};
+        const struct ocr_text_line seen = {.text = l->text, .sure = l->sure};
         l->text = other.text, l->sure = other.sure;
         other.text = seen.text, other.sure = seen.sure;
         memset(l->sure.p, 100, l->sure.n);
@@ -177,7 +178,7 @@ enum gz_err page_reread_lines_used_by_fields(const struct ocr_models *r, struct 
                                              size_t *n)
 {
     for (size_t i = 0; i < t->n; i++) {
-        struct text_line *l = &t->lines[i];
+        struct ocr_text_line *l = &t->lines[i];
         if (!l->is_used || l->is_read) continue;
         TRY(reread_and_compare_line(r->accurate_reader, l));
         (*n)++;
@@ -190,7 +191,7 @@ enum gz_err page_read_boxes_fast(const struct ocr_models *r, const struct pictur
                                  struct page_ocr_text *t)
 {
     for (size_t i = from; i < to; i++) {
-        struct text_line *l = &t->lines[t->n++];
+        struct ocr_text_line *l = &t->lines[t->n++];
         l->place = boxes->list[i];
         TRY(line_read_with_fast_model(r, p, l));
     }
@@ -318,11 +319,11 @@ static enum gz_err add_diagonal_text_lines_to_page(const struct ocr_models *r,
             t->lines[i].is_crossed |=
                 diagonal_text_crosses_box(&diagonal->boxes.list[k], &t->lines[i].place);
     for (size_t i = 0; i < diagonal->boxes.n && i < OVERPRINTS_READ_MAX; i++) {
-        struct text_line *l = &t->lines[t->n++];
-        *l = (struct text_line){.place = diagonal->boxes.list[i],
-                                .strip = diagonal->strips[is_down][i],
-                                .is_read = true,
-                                .is_overprint = true};
+        struct ocr_text_line *l = &t->lines[t->n++];
+        *l = (struct ocr_text_line){.place = diagonal->boxes.list[i],
+                                    .strip = diagonal->strips[is_down][i],
+                                    .is_read = true,
+                                    .is_overprint = true};
         diagonal->strips[is_down][i] = (struct line_image){0};
         TRY(text_line_run_ocr(r->fast_reader != NULL ? r->fast_reader : r->accurate_reader, l));
     }
@@ -335,12 +336,12 @@ static enum gz_err add_diagonal_text_lines_to_page(const struct ocr_models *r,
 static void flag_lines_in_unreadable_boxes(struct page_ocr_text *t)
 {
     enum { READ_PERCENT = 70 };
-    for (struct text_line *blot = t->lines; blot < t->lines + t->n; blot++) {
+    for (struct ocr_text_line *blot = t->lines; blot < t->lines + t->n; blot++) {
         const struct slanted_box *b = &blot->place;
         if (b->width < 1.3f * b->height ||
             mean_confidence(&(struct page_ocr_text){.n = 1, .lines = blot}) >= READ_PERCENT)
             continue;
-        for (struct text_line *l = t->lines; l < t->lines + t->n; l++)
+        for (struct ocr_text_line *l = t->lines; l < t->lines + t->n; l++)
             l->is_crossed |= b->height > 2 * l->place.height &&
                              fabsf(l->place.y - b->y) < b->height / 2 &&
                              fabsf(l->place.x - b->x) < (b->width + l->place.width) / 2;
@@ -360,7 +361,7 @@ static enum gz_err store_unfaded_line_images(struct picture *unfaded, struct pag
 {
     if (unfaded->pix == NULL) return GZ_OK;
     TRY(picture_rotate(unfaded, t->rotation / 90));
-    for (struct text_line *l = t->lines; l < t->lines + t->n; l++) {
+    for (struct ocr_text_line *l = t->lines; l < t->lines + t->n; l++) {
         TRY(line_image_cut_from_page(unfaded, &l->place, &l->unfaded));
         if (bytes_eq(buf_bytes(&l->unfaded.pixels), buf_bytes(&l->strip.pixels)))
             line_image_fini(&l->unfaded);

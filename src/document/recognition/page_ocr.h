@@ -16,7 +16,7 @@ struct page_ocr_text {
     unsigned                       rotation;
     unsigned                       sheet; /* The page's index in its file, from 0. */
     size_t                         n;
-    struct text_line              *lines; /* The page's recognised lines, in reading order. */
+    struct ocr_text_line          *lines; /* The page's recognised lines, in reading order. */
     struct deskewed_line_position *places;
     /* An area that could not be read, because of a watermark that could not be faded or a document
      * that is too skewed. Holds x, y, width, height; width 0 means none. */
@@ -36,7 +36,7 @@ enum gz_err page_run_ocr(const struct ocr_models *r, struct picture *p, struct p
 /* Runs OCR on the page area l->place, with the fast OCR model if there is one, and keeps the
  * cropped image in l->strip. */
 enum gz_err line_read_with_fast_model(const struct ocr_models *r, const struct picture *p,
-                                      struct text_line *l);
+                                      struct ocr_text_line *l);
 /* Recognises the text in boxes [from, to), with the fast model if there is one, and appends the
  * lines to `t`, which must have the capacity. */
 enum gz_err page_read_boxes_fast(const struct ocr_models *r, const struct picture *p,

@@ -114,7 +114,7 @@ static enum gz_err estimate_page_skew(const struct page_ocr_text *t, struct page
 /* --- Grouping lines into rows ----------------------------------------------------------------- */
 
 struct line_with_deskewed_position {
-    struct text_line              line;
+    struct ocr_text_line          line;
     struct deskewed_line_position place;
 };
 

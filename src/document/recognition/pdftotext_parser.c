@@ -25,7 +25,7 @@ static double read_numeric_attribute(const struct pdftotext_parser *t, const cha
     return value;
 }
 
-static enum gz_err append_text_to_line(struct text_line *l, struct bytes text)
+static enum gz_err append_text_to_line(struct ocr_text_line *l, struct bytes text)
 {
     TRY(buf_add(&l->text, text));
     TRY(buf_reserve(&l->sure, text.n));
@@ -47,11 +47,11 @@ static enum gz_err add_parsed_word_to_page(struct pdftotext_parser *t)
     const float sy = (float)(t->picture->height / t->height);
     xmlChar    *text = xmlTextReaderReadString(t->reader);
     if (text == NULL) return GZ_OK;
-    const struct bytes word = bytes_str((const char *)text);
-    const float        from = (float)left * sx, to = (float)right * sx;
-    const float        height = (float)(bottom - top) * sy * line_height;
-    struct text_line  *before = t->page->n == 0 ? NULL : &t->page->lines[t->page->n - 1];
-    enum gz_err        e = GZ_OK;
+    const struct bytes    word = bytes_str((const char *)text);
+    const float           from = (float)left * sx, to = (float)right * sx;
+    const float           height = (float)(bottom - top) * sy * line_height;
+    struct ocr_text_line *before = t->page->n == 0 ? NULL : &t->page->lines[t->page->n - 1];
+    enum gz_err           e = GZ_OK;
     if (!t->is_new_line && before != NULL &&
         from - before->place.x - before->place.width / 2 < height) {
         const float begin = before->place.x - before->place.width / 2;

@@ -27,7 +27,7 @@ static struct slanted_box box_with_downward_direction(struct slanted_box b)
 
 /* Returns the line's mean confidence in percent, or 0 if it has too few characters for its
  * width. */
-static unsigned line_mean_confidence(const struct text_line *l)
+static unsigned line_mean_confidence(const struct ocr_text_line *l)
 {
     size_t sum = 0;
     for (size_t i = 0; i < l->sure.n; i++) sum += l->sure.p[i];
@@ -38,7 +38,7 @@ static unsigned line_mean_confidence(const struct text_line *l)
 static enum gz_err fast_ocr_confidence_of_box(const struct ocr_models *r, const struct picture *p,
                                               struct slanted_box b, unsigned *percent)
 {
-    DEFER(text_line_fini) struct text_line l = {.place = b};
+    DEFER(text_line_fini) struct ocr_text_line l = {.place = b};
     TRY(line_read_with_fast_model(r, p, &l));
     *percent = line_mean_confidence(&l);
     return GZ_OK;
@@ -131,7 +131,7 @@ enum gz_err extract_upside_down_boxes(const struct ocr_models *r, const struct p
     DEFER(lines_by_orientation_fini) struct lines_by_orientation w;
     size_t                                                       kept = 0, misses = 0;
     TRY(lines_by_orientation_init(&w, t->n));
-    for (const struct text_line *l = t->lines; l < t->lines + t->n; l++) {
+    for (const struct ocr_text_line *l = t->lines; l < t->lines + t->n; l++) {
         const unsigned percent = line_mean_confidence(l);
         unsigned       back = 0;
         if (l->place.width < 2.5f * l->place.height) continue;
@@ -149,7 +149,7 @@ enum gz_err extract_upside_down_boxes(const struct ocr_models *r, const struct p
     if (w.turned.n < TURNED_LINES_MIN) return GZ_OK;
     if ((out->list = calloc(TEXT_BOXES_MAX, sizeof *out->list)) == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < t->n; i++) {
-        struct text_line l = t->lines[i];
+        struct ocr_text_line l = t->lines[i];
         if (!is_nearer_to_rotated_lines(&w, &l.place)) {
             t->lines[kept++] = l;
             continue;
@@ -175,7 +175,7 @@ static void rotate_line_boxes(struct page_ocr_text *t, int quarter_turns, float 
 static enum gz_err append_lines_below_page_text(struct page_ocr_text *t,
                                                 struct page_ocr_text *extra_lines)
 {
-    struct text_line *lines = realloc(t->lines, (t->n + extra_lines->n + 1) * sizeof *lines);
+    struct ocr_text_line *lines = realloc(t->lines, (t->n + extra_lines->n + 1) * sizeof *lines);
     if (lines == NULL) return GZ_MEMORY;
     t->lines = lines;
     struct deskewed_line_position *places =

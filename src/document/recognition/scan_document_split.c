@@ -41,7 +41,7 @@ static bool is_photocopy_note_line(struct bytes text)
 
 static enum gz_err add_photocopy_note(json_t *remarks, const struct page_ocr_text *t, size_t line)
 {
-    const struct text_line      *l = &t->lines[line];
+    const struct ocr_text_line  *l = &t->lines[line];
     const struct ocr_text_region s = bounding_region_of_lines(t, line, line + 1);
     json_t *remark = json_pack("{s:s%, s:i, s:[i,i,i,i]}", "text", l->text.p, l->text.n, "page",
                                (int)s.page, "box", s.box[0], s.box[1], s.box[2], s.box[3]);
@@ -56,7 +56,7 @@ static enum gz_err copy_lines_without_notes(struct page_ocr_text *sheet, bool is
 {
     *out = editable_page_new_empty(sheet);
     for (size_t i = 0; i < sheet->n; i++) {
-        const struct text_line *l = &sheet->lines[i];
+        const struct ocr_text_line *l = &sheet->lines[i];
         /* Skip a line that the fast OCR model detected but the accurate model found to be empty. */
         if (l->text.n == 0) continue;
         if (l->is_overprint ||
@@ -172,7 +172,7 @@ static void group_pages_into_documents(struct split_documents *d, const struct o
     }
 }
 
-enum gz_err split_scan_into_documents(struct paper *file, const struct ocr_rules *rules,
+enum gz_err split_scan_into_documents(struct scanned_document *file, const struct ocr_rules *rules,
                                       enum ocr_document_type kind, struct split_documents *out)
 {
     out->paper.pages = calloc((size_t)file->pages_n * SHEET_DOCUMENTS_MAX + 1, sizeof *file->pages);

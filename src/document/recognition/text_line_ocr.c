@@ -22,7 +22,7 @@ struct text_line_ocr_model {
     size_t             n;
 };
 
-void text_line_fini(struct text_line *l)
+void text_line_fini(struct ocr_text_line *l)
 {
     buf_fini(&l->text);
     buf_fini(&l->sure);
@@ -106,7 +106,7 @@ static uint8_t probability_to_percent(float probability)
     return (uint8_t)lroundf(100 * fminf(fmaxf(probability, 0), 1));
 }
 
-static enum gz_err append_character_to_line(struct text_line *l, struct bytes character,
+static enum gz_err append_character_to_line(struct ocr_text_line *l, struct bytes character,
                                             uint8_t confidence_percent)
 {
     TRY(buf_add(&l->text, character));
@@ -132,11 +132,11 @@ static uint32_t full_width_rune_to_ascii(uint32_t rune)
     return narrow - '0' < 10 || (narrow | 0x20) - 'a' < 26 ? narrow : rune;
 }
 
-enum gz_err text_line_normalise(struct text_line *l)
+enum gz_err text_line_normalise(struct ocr_text_line *l)
 {
-    DEFER(text_line_fini) struct text_line old = {.text = l->text, .sure = l->sure};
-    const struct bytes                     text = buf_bytes(&old.text);
-    uint32_t                               before = 0x3000;
+    DEFER(text_line_fini) struct ocr_text_line old = {.text = l->text, .sure = l->sure};
+    const struct bytes                         text = buf_bytes(&old.text);
+    uint32_t                                   before = 0x3000;
     l->text = l->sure = (struct buf){0};
     for (size_t at = 0, next = 0; at < text.n; at = next) {
         const uint32_t read = text_next_rune(text, &next);
@@ -175,7 +175,7 @@ static size_t index_of_highest_probability(const float *column, size_t n)
  * repeats and drops the blank (index 0). Appends the text to *l, with the characters' centres
  * (l->middles) measured in columns. */
 static enum gz_err decode_ctc_output(const float *probabilities, size_t steps, size_t n,
-                                     const struct bytes *characters, struct text_line *l)
+                                     const struct bytes *characters, struct ocr_text_line *l)
 {
     size_t before = 0;
     float  best = 0; /* The current character's highest probability over its columns. */
@@ -285,14 +285,14 @@ static size_t next_number_with_repeated_digit(struct bytes text, size_t *at)
 /* `second_reading` is a second OCR reading of line `l`, made from a stretched image. Each number in
  * `l` that has EQUAL_MIN equal digits in a row is replaced by its second reading, if that has more
  * digits. */
-static enum gz_err replace_with_reread_numbers(struct text_line       *l,
-                                               const struct text_line *second_reading)
+static enum gz_err replace_with_reread_numbers(struct ocr_text_line       *l,
+                                               const struct ocr_text_line *second_reading)
 {
-    const struct text_line                 old = {.text = l->text, .sure = l->sure};
-    const struct bytes                     text = buf_bytes(&old.text), sure = buf_bytes(&old.sure);
-    const struct bytes                     other = buf_bytes(&second_reading->text);
-    DEFER(text_line_fini) struct text_line all = {.text = {0}};
-    size_t                                 at = 0, other_at = 0, done = 0;
+    const struct ocr_text_line old = {.text = l->text, .sure = l->sure};
+    const struct bytes         text = buf_bytes(&old.text), sure = buf_bytes(&old.sure);
+    const struct bytes         other = buf_bytes(&second_reading->text);
+    DEFER(text_line_fini) struct ocr_text_line all = {.text = {0}};
+    size_t                                     at = 0, other_at = 0, done = 0;
     for (;;) {
         const size_t n = next_number_with_repeated_digit(text, &at),
                      other_n = next_number_with_repeated_digit(other, &other_at);
@@ -314,15 +314,14 @@ static enum gz_err replace_with_reread_numbers(struct text_line       *l,
     return GZ_OK;
 }
 
-enum gz_err text_line_run_ocr(const struct text_line_ocr_model *r, struct text_line *l)
+enum gz_err text_line_run_ocr(const struct text_line_ocr_model *r, struct ocr_text_line *l)
 {
     static const float wider = 1.5f;
     const float        end = (float)l->strip.width;
     DEFER(ocr_probability_columns_fini)
-    struct ocr_probability_columns whole = {.n = 0},
-                                   wide = {.n = 0};
-    DEFER(text_line_fini) struct text_line piece = {.text = {0}};
-    size_t                                 from = 0, to = 0;
+    struct ocr_probability_columns             whole = {.n = 0}, wide = {.n = 0};
+    DEFER(text_line_fini) struct ocr_text_line piece = {.text = {0}};
+    size_t                                     from = 0, to = 0;
     l->text.n = l->sure.n = l->middles.n = 0;
     TRY(run_model_on_line_part(r, &l->strip, 0, end, 1, &whole));
     TRY(decode_ctc_output(whole.probabilities.values, whole.n, r->n, r->characters, l));

@@ -22,7 +22,7 @@ struct character_centres {
 };
 /* A recognised line. Spaces next to Chinese characters are removed, since they are only used to
  * stretch text. */
-struct text_line {
+struct ocr_text_line {
     struct slanted_box             place;
     /* The part of the line that lies under a seal; width 0 if none. */
     struct slanted_box             stamped;
@@ -32,7 +32,7 @@ struct text_line {
     struct character_centres       middles;
     /* If this line is an editable copy (editable_page_text.h), the line that it was copied from;
      * else NULL. */
-    struct text_line              *origin;
+    struct ocr_text_line          *origin;
     struct buf                     text; /* The recognised text, in UTF-8. */
     /* The OCR confidence in percent for each byte of the line's text. */
     struct buf                     sure;
@@ -47,10 +47,11 @@ struct text_line {
     /* Text written diagonally across the page crosses this line. */
     bool is_crossed;
 };
-void text_line_fini(struct text_line *l); /* Frees the line's text and images. Use with DEFER. */
+void text_line_fini(
+    struct ocr_text_line *l); /* Frees the line's text and images. Use with DEFER. */
 
 /* Normalises character widths, and removes spaces at the ends and next to Chinese characters. */
-enum gz_err text_line_normalise(struct text_line *l);
+enum gz_err text_line_normalise(struct ocr_text_line *l);
 
 struct text_line_ocr_model;
 enum gz_err text_line_ocr_model_open(struct onnx_runtime *o, const char *path,
@@ -58,7 +59,7 @@ enum gz_err text_line_ocr_model_open(struct onnx_runtime *o, const char *path,
 void        text_line_ocr_model_close(
            struct text_line_ocr_model **r); /* Frees the OCR model. Use with DEFER. */
 /* Runs OCR on the line's image (l->strip), and replaces the line's text and confidences. */
-enum gz_err text_line_run_ocr(const struct text_line_ocr_model *r, struct text_line *l);
+enum gz_err text_line_run_ocr(const struct text_line_ocr_model *r, struct ocr_text_line *l);
 
 /* Returns true for Chinese characters and Chinese punctuation. */
 bool rune_is_chinese_or_full_width(uint32_t rune);

@@ -113,7 +113,7 @@ static bool looks_like_label(struct bytes text)
     return at >= LABEL_MIN && at < text.n && offset_after_label_colon(text, at) > 0;
 }
 
-enum gz_err page_label_positions_find(const struct paper *p, unsigned page,
+enum gz_err page_label_positions_find(const struct scanned_document *p, unsigned page,
                                       const struct document_type_rules *kind,
                                       struct page_label_positions      *out)
 {
@@ -495,7 +495,7 @@ static enum gz_err append_value_of_label(const struct page_ocr_text        *t,
     if (c.lines[0] == t->n) return l->is_form ? append_value_below_header(t, l, label, out) : GZ_OK;
     if (is_beside) {
         const struct deskewed_line_position *p = &l->places[label];
-        const struct text_line              *line = &t->lines[label];
+        const struct ocr_text_line          *line = &t->lines[label];
         const float                          share = (float)value_offset / (float)line->text.n;
         size_t                               last = label;
         TRY(append_rest_of_row(t, l, label, value_offset, out));

@@ -76,7 +76,7 @@ void award_decide(const struct award_decision_input *c, struct judgment_award *o
 struct judge_payment_and_fee_choices {
     bool are_chosen;
     int  days_to_pay; /* the number of days allowed for payment */
-    /* The defendants bear defendants_share of court_fee, and the same proportion if the fee
+    /* The defendants bear defendants_fee_share of court_fee, and the same proportion if the fee
      * changes. If court_fee is 0, they bear the share that the calculation proposes. */
     fen  defendants_fee_share, court_fee;
     bool is_fee_paid_to_plaintiff; /* the defendants pay their share of the court fee to the

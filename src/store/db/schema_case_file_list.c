@@ -1,7 +1,7 @@
 #include "store/db/schema.h"
 
 /* Creates the tables for the list of documents in each suit's case file, and for downloads of those
- * documents (store/court/case_file_item.h, file_download.h). */
+ * documents (store/court/case_file_item.h, clerk_case_file_downloads.h). */
 const char schema_file_lists[] =
     "CREATE TABLE file_list ("
     " filed_id INTEGER PRIMARY KEY REFERENCES filed (id),"

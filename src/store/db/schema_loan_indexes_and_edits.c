@@ -110,8 +110,8 @@ const char schema_setting_changes[] =
     ") STRICT;";
 
 /* Creates the table of the staff's answers to problems that hold up a draft suit
- * (open_item_answer.h). An answer can affect whether the bank can sue, so a trigger marks the loan
- * as changed. */
+ * (draft_problem_answer_table.h). An answer can affect whether the bank can sue, so a trigger marks
+ * the loan as changed. */
 const char schema_demand_answers[] =
     "CREATE TABLE demand_answer ("
     " id INTEGER PRIMARY KEY,"

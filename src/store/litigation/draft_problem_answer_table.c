@@ -5,7 +5,7 @@
 
 #define OF_LOAN " WHERE matter_id IN " MATTERS_OF(LOAN_OF("?1"))
 
-enum gz_err draft_problem_answer_row_add(struct db *db, const struct open_item_answer *a)
+enum gz_err draft_problem_answer_row_add(struct db *db, const struct draft_problem_answer_row *a)
 {
     return DB_RUN(db, "INSERT INTO demand_answer (matter_id, sealed) VALUES (?, ?)", a->matter_id,
                   BLOB(a->sealed));
@@ -18,6 +18,6 @@ enum gz_err draft_problem_answer_rows_visit(struct db *db, int64_t matter_id,
     DB_QUERY(q, db, "SELECT matter_id, sealed FROM demand_answer" OF_LOAN " ORDER BY id",
              matter_id);
     while ((e = statement_row(&q)) == GZ_OK)
-        TRY(visit(ctx, &(struct open_item_answer){column_i64(&q, 0), column_bytes(&q, 1)}));
+        TRY(visit(ctx, &(struct draft_problem_answer_row){column_i64(&q, 0), column_bytes(&q, 1)}));
     return e == GZ_MISSING ? GZ_OK : e;
 }

@@ -4,15 +4,16 @@
 #pragma once
 #include "store/db/db.h"
 
-struct open_item_answer {
+struct draft_problem_answer_row {
     int64_t      matter_id;
     struct bytes sealed; /* The encrypted answer. The struct does not own this memory. */
 };
 /* Stores a staff member's answer to a problem that holds up a draft suit. Requires a
  * transaction. */
-enum gz_err draft_problem_answer_row_add(struct db *db, const struct open_item_answer *a);
+enum gz_err draft_problem_answer_row_add(struct db *db, const struct draft_problem_answer_row *a);
 /* Receives one answer to a problem of a draft suit. draft_problem_answer_rows_visit calls it for
  * each of a loan's answers, oldest first. */
-typedef enum gz_err (*open_item_answer_visitor)(void *ctx, const struct open_item_answer *a);
+typedef enum gz_err (*open_item_answer_visitor)(void                                  *ctx,
+                                                const struct draft_problem_answer_row *a);
 enum gz_err draft_problem_answer_rows_visit(struct db *db, int64_t matter_id,
                                             open_item_answer_visitor visit, void *ctx);

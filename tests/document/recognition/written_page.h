@@ -27,8 +27,8 @@ static inline void write_page(const struct page *page, struct page_ocr_text *t)
     *t = (struct page_ocr_text){.width = 1000, .height = 700};
     t->lines = calloc(page->n + 1, sizeof *t->lines);
     for (size_t i = 0; i < page->n; i++) {
-        const struct line *from = &page->lines[i];
-        struct text_line  *l = &t->lines[t->n++];
+        const struct line    *from = &page->lines[i];
+        struct ocr_text_line *l = &t->lines[t->n++];
         l->place =
             (struct slanted_box){from->x + from->width / 2, from->y, 1, 0, from->width, HEIGHT};
         assert_ok(buf_add_str(&l->text, from->text));
@@ -40,10 +40,10 @@ static inline void write_page(const struct page *page, struct page_ocr_text *t)
 
 static inline json_t *read_pages(const struct page *pages, unsigned n, enum ocr_document_type kind)
 {
-    DEFER(ocr_rules_free) struct ocr_rules *rules = NULL;
-    DEFER(scanned_pages_fini) struct paper  p = {.pages_n = n};
-    DEFER(buf_fini) struct buf              why = {0};
-    json_t                                 *out = NULL;
+    DEFER(ocr_rules_free) struct ocr_rules           *rules = NULL;
+    DEFER(scanned_pages_fini) struct scanned_document p = {.pages_n = n};
+    DEFER(buf_fini) struct buf                        why = {0};
+    json_t                                           *out = NULL;
     assert_ok(ocr_rules_new((struct bytes){0}, &rules, &why));
     p.pages = calloc(n, sizeof *p.pages);
     for (unsigned i = 0; i < n; i++) write_page(&pages[i], &p.pages[i]);

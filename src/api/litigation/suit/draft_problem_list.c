@@ -27,7 +27,7 @@ static struct draft_problem_context make_draft_problem_context(
                                           .problem_key = key};
 }
 
-static json_t *problem_answer_json(const struct open_item_answer *answer)
+static json_t *problem_answer_json(const struct change_request_answer *answer)
 {
     char              at[TIME_TEXT_SIZE];
     const struct time then = {.s = answer->at_ms / 1000};
@@ -57,8 +57,8 @@ static void add_undo_answer_action(const char *key, json_t *actions)
 static void add_change_request_row(struct next_steps_panel_state     *n,
                                    const struct draft_change_request *request)
 {
-    const struct open_item_answer     *answer = &request->answer;
-    const struct draft_problem_context p =
+    const struct change_request_answer *answer = &request->answer;
+    const struct draft_problem_context  p =
         make_draft_problem_context(n, n->screening_today.suit, request->key);
     const char *asker = request->from == REQUESTED_BY_COURT ? "法院" : "复核人";
     json_t     *actions = json_array();
@@ -147,16 +147,16 @@ static struct acceleration_notice_hint find_acceleration_notice_hint(
 
 /* Returns the response with which a person overrode a failed pre-suit check, if any. If the
  * override was entered while drafting, only its reason is known. */
-static struct open_item_answer find_screening_override_answer(
+static struct change_request_answer find_screening_override_answer(
     const struct next_steps_panel_state *n, const struct screening_results *findings,
     const struct screening_result *finding)
 {
     const char *decision = finding->override_reason;
-    if (decision == NULL) return (struct open_item_answer){0};
-    const struct open_item_answer given =
+    if (decision == NULL) return (struct change_request_answer){0};
+    const struct change_request_answer given =
         screening_find_override_reason(&n->open_items, findings, finding->id);
     if (given.why != NULL && strcmp(given.why, decision) == 0) return given;
-    return (struct open_item_answer){.is_given = true, .why = decision};
+    return (struct change_request_answer){.is_given = true, .why = decision};
 }
 
 /* Adds a row for one problem found by the pre-suit checks, either when the existing draft was made
@@ -184,7 +184,7 @@ static void add_screening_result_row(struct next_steps_panel_state *n, const jso
                                            actions);
     if (has_reason && is_todays)
         draft_problem_offer_explanation(p.problem_key, "复核人", decision, actions);
-    const struct open_item_answer given = find_screening_override_answer(n, findings, f);
+    const struct change_request_answer given = find_screening_override_answer(n, findings, f);
     n->blocking_count += is_stop && is_todays;
     json_array_append_new(
         n->problems_json,
@@ -253,7 +253,7 @@ enum gz_err next_steps_panel_list_problems(struct next_steps_panel_state *n)
 }
 
 json_t *next_steps_panel_not_suing_json(const struct next_steps_panel_state *n,
-                                        const struct open_item_answer       *decision)
+                                        const struct change_request_answer  *decision)
 {
     const struct draft_problem_context p = make_draft_problem_context(n, NULL, OPEN_ITEM_END);
     json_t                            *actions = json_array();

@@ -44,7 +44,8 @@ static enum gz_err ignore_error_if_explained(enum gz_err e, const struct buf *wh
 }
 
 static enum gz_err add_new_motion_form(const struct motion_suit_context *suit,
-                                       enum motion_kind kind, struct court_file *file, json_t *list)
+                                       enum motion_kind kind, struct court_case_file *file,
+                                       json_t *list)
 {
     DEFER(buf_fini) struct buf why = {0};
     json_t                    *act = NULL;
@@ -72,9 +73,9 @@ static bool has_unfiled_motion_of_kind(const struct buf *list, enum motion_kind 
 enum gz_err motion_available_forms_json(const struct motion_action_context *w,
                                         struct motion_loan_snapshot *loan_snapshot, json_t **out)
 {
-    DEFER(json_unref) json_t                     *list = json_array();
-    DEFER(buf_fini) struct buf                    heads = {0};
-    DEFER(court_case_file_fini) struct court_file file = {0};
+    DEFER(json_unref) json_t                          *list = json_array();
+    DEFER(buf_fini) struct buf                         heads = {0};
+    DEFER(court_case_file_fini) struct court_case_file file = {0};
     TRY(motion_heads_of_suit(w->l->db, w->suit->id, &heads));
     for (enum motion_kind k = 0; k < MOTION_KINDS && account_role_allows(w->by, ACT_SUIT_DRAFT);
          k++) {

@@ -254,7 +254,8 @@ enum gz_err next_steps_panel_add_to_page(const struct litigation_context *l,
     const bool is_at_counter = is_filed_in_person(&n);
     if (is_at_counter) json_object_set_new(page, "is_at_counter", json_true());
     if ((n.is_at_court || is_at_counter) && !n.is_outdated) return GZ_OK;
-    const struct open_item_answer end = change_requests_find_answer(&n.open_items, OPEN_ITEM_END);
+    const struct change_request_answer end =
+        change_requests_find_answer(&n.open_items, OPEN_ITEM_END);
     if (next_steps_panel_has_work_left(&n) && end.is_given)
         return json_put(page, "now", next_steps_panel_not_suing_json(&n, &end));
     TRY(next_steps_panel_list_problems(&n));

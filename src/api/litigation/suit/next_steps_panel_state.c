@@ -76,7 +76,7 @@ static void mark_stamp_request_answered(struct next_steps_panel_state *n)
     if (n->open_items.items.n == 0 || n->open_items.items.all[0].answer.is_given) return;
     if (n->view->status.has_new_seal && court_status_lacks_only_seal(n->view->status.status))
         n->open_items.items.all[0].answer =
-            (struct open_item_answer){.is_given = true, .action = "已盖章。"};
+            (struct change_request_answer){.is_given = true, .action = "已盖章。"};
 }
 
 enum gz_err next_steps_panel_load(struct next_steps_panel_state *n)

@@ -51,4 +51,4 @@ enum gz_err next_steps_panel_list_problems(struct next_steps_panel_state *n);
 /* Returns the whole panel as JSON, for a loan on which staff have decided not to sue through this
  * system. */
 json_t     *next_steps_panel_not_suing_json(const struct next_steps_panel_state *n,
-                                            const struct open_item_answer       *decision);
+                                            const struct change_request_answer  *decision);

@@ -97,7 +97,7 @@ static enum gz_err generate_case_file_document(const struct file_list_update_con
     const struct case_with_defendants *c =
         p->filing_id == u->party_case.suit.id ? &u->party_case : &later;
     if (p->kind == CASE_DOCUMENT_RECEIPT) return filing_receipt_pdf(&c->desk, &c->suit, out);
-    return verification_report_pdf(c, (struct paper_reader){READER_DEFENDANT, 0}, out);
+    return verification_report_pdf(c, (struct document_viewer){READER_DEFENDANT, 0}, out);
 }
 
 /* --- preparing new items of the case's file list before the transaction ----------------------- */

@@ -130,10 +130,11 @@ static enum gz_err add_defendant_document(struct case_html_builder *f, const cha
     return embed_or_omit_attachment(f, &item);
 }
 
-static struct paper_reader reader_of_case_html(const struct case_html_builder *f)
+static struct document_viewer reader_of_case_html(const struct case_html_builder *f)
 {
-    return f->defendant == NULL ? (struct paper_reader){READER_COURT, 0}
-                                : (struct paper_reader){READER_DEFENDANT, f->defendant->position};
+    return f->defendant == NULL
+               ? (struct document_viewer){READER_COURT, 0}
+               : (struct document_viewer){READER_DEFENDANT, f->defendant->position};
 }
 
 static enum gz_err add_documents_of_defendant(struct case_html_builder    *f,

@@ -75,7 +75,7 @@ static bool is_served_co_defendant(const struct case_with_defendants *c,
 bool defendant_document_is_readable_by(const struct case_with_defendants *c,
                                        const struct case_defendant       *author,
                                        const struct submitted_document   *p,
-                                       struct paper_reader                reader)
+                                       struct document_viewer             reader)
 {
     if (reader.side == READER_COURT) return true;
     if (reader.side == READER_PLAINTIFF) return p->machine_state.is_sent;

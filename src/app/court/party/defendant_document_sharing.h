@@ -14,7 +14,7 @@ struct default_document_sharing {
 };
 struct default_document_sharing default_sharing_of_document(const struct submitted_document *p);
 
-struct paper_reader {
+struct document_viewer {
     enum { READER_COURT, READER_PLAINTIFF, READER_DEFENDANT } side;
     int place; /* if the reader is a defendant: his position among the parties */
 };
@@ -22,7 +22,7 @@ struct paper_reader {
 bool defendant_document_is_readable_by(const struct case_with_defendants *c,
                                        const struct case_defendant       *author,
                                        const struct submitted_document   *p,
-                                       struct paper_reader                reader);
+                                       struct document_viewer             reader);
 /* Whether the co-defendant at reader_position may be told that this document exists, although it
  * was not shared with him. */
 bool document_is_listed_as_withheld(const struct case_with_defendants *c,

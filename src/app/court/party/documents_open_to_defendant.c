@@ -76,8 +76,8 @@ bool docket_entry_is_hidden_from_defendants(const struct docket_entry *e)
 static bool may_defendant_open_response(const struct case_with_defendants *c,
                                         const struct case_defendant *d, const char *sm3)
 {
-    const struct paper_reader reader = {READER_DEFENDANT, d->position};
-    size_t                    papers_n = 0;
+    const struct document_viewer reader = {READER_DEFENDANT, d->position};
+    size_t                       papers_n = 0;
     POOL_EACH(response, c->decoded.filing.responses) {
         if (strcmp(response->sm3, sm3) != 0) continue;
         const struct defendant_document_ref key = response->key;

@@ -171,7 +171,7 @@ static enum gz_err write_exhibit_row(struct case_pdf_writer *s, const struct cas
 
 static enum gz_err write_defendant_exhibit_table(struct case_pdf_writer            *s,
                                                  const struct case_with_defendants *c,
-                                                 struct paper_reader                reader)
+                                                 struct document_viewer             reader)
 {
     int64_t rows = 0;
     for (const struct case_defendant *d = c->defendants; d < c->defendants + c->defendants_n; d++)
@@ -290,7 +290,7 @@ static enum gz_err write_report_annex(struct writing *w, const struct filing_row
 }
 
 enum gz_err verification_report_pdf(const struct case_with_defendants *c,
-                                    struct paper_reader reader, struct buf *out)
+                                    struct document_viewer reader, struct buf *out)
 {
     DEFER(stored_verification_reports_fini) struct stored_verification_reports reports = {0};
     DEFER(case_pdf_writer_fini) struct case_pdf_writer                         s = {0};

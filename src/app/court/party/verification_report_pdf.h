@@ -9,4 +9,4 @@
 
 /* Appends the PDF/A. GZ_MISSING: the filing has no evidence. */
 enum gz_err verification_report_pdf(const struct case_with_defendants *c,
-                                    struct paper_reader reader, struct buf *out);
+                                    struct document_viewer reader, struct buf *out);

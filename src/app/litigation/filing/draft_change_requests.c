@@ -75,18 +75,19 @@ const char *change_request_source_name(enum change_request_source from)
     return names[from];
 }
 
-struct open_item_answer change_requests_find_answer(const struct draft_change_requests *requests,
-                                                    const char                         *key)
+struct change_request_answer change_requests_find_answer(
+    const struct draft_change_requests *requests, const char *key)
 {
     const json_t *stored = json_object_get(requests->answers, key);
-    return (struct open_item_answer){.is_given = stored != NULL,
-                                     .text = json_string_value(json_object_get(stored, "words")),
-                                     .by = json_string_value(json_object_get(stored, "by")),
-                                     .why = json_string_value(json_object_get(stored, "why")),
-                                     .action = json_string_value(json_object_get(stored, "did")),
-                                     .method = json_string_value(json_object_get(stored, "way")),
-                                     .at_ms = json_member_int(stored, "at_ms"),
-                                     .changes = json_object_get(stored, "changes")};
+    return (struct change_request_answer){
+        .is_given = stored != NULL,
+        .text = json_string_value(json_object_get(stored, "words")),
+        .by = json_string_value(json_object_get(stored, "by")),
+        .why = json_string_value(json_object_get(stored, "why")),
+        .action = json_string_value(json_object_get(stored, "did")),
+        .method = json_string_value(json_object_get(stored, "way")),
+        .at_ms = json_member_int(stored, "at_ms"),
+        .changes = json_object_get(stored, "changes")};
 }
 
 static enum gz_err add_change_request(struct draft_change_requests *d,
@@ -208,7 +209,7 @@ static enum gz_err add_answered_reviewer_comments(const struct suit            *
 
 /* An answer that consists of edits is reported to the court only as "corrected": the new values are
  * in the documents themselves, and the bank's internal field names mean nothing to a court. */
-json_t *change_request_answer_text_for_court(const struct open_item_answer *answer)
+json_t *change_request_answer_text_for_court(const struct change_request_answer *answer)
 {
     const char  *why = answer->why == NULL ? "" : answer->why;
     const size_t n = strlen(why), stop = strlen("。");
@@ -265,7 +266,7 @@ static json_t *find_change_to_same_field(const json_t *rows, const json_t *row)
 /* Returns true if any edit that staff made in answer to a request, since the last draft, is still
  * in place. Replaces the answer's list of changes with those that remain in `amended`. */
 static bool answer_edits_still_apply(struct draft_change_requests *d,
-                                     struct open_item_answer *answer, const json_t *amended)
+                                     struct change_request_answer *answer, const json_t *amended)
 {
     json_t *own = keep_json_alive_with_requests(d, json_array());
     JSON_EACH(row, amended)
@@ -305,7 +306,7 @@ static enum gz_err drop_reverted_answers(const struct litigation_context *l, str
         is_read = true;
         if (is_new ? !answer_edits_still_apply(d, &request->answer, c.text_changes)
                    : !drafted_reply_still_applies(request, drafted_replies, c.text_changes))
-            request->answer = (struct open_item_answer){0};
+            request->answer = (struct change_request_answer){0};
     }
     return GZ_OK;
 }
@@ -390,16 +391,17 @@ json_t *screening_text_to_override(const struct screening_results *findings,
     return json_string_as_printable_line(buf_bytes(&text));
 }
 
-struct open_item_answer screening_find_override_reason(const struct draft_change_requests *d,
-                                                       const struct screening_results     *findings,
-                                                       enum screening_finding_code         id)
+struct change_request_answer screening_find_override_reason(
+    const struct draft_change_requests *d, const struct screening_results *findings,
+    enum screening_finding_code id)
 {
-    DEFER(json_unref) json_t     *key = screening_override_storage_key(id);
-    DEFER(json_unref) json_t     *text = screening_text_to_override(findings, id);
-    const struct open_item_answer answer = change_requests_find_answer(d, json_string_value(key));
-    const bool                    holds =
+    DEFER(json_unref) json_t          *key = screening_override_storage_key(id);
+    DEFER(json_unref) json_t          *text = screening_text_to_override(findings, id);
+    const struct change_request_answer answer =
+        change_requests_find_answer(d, json_string_value(key));
+    const bool holds =
         text != NULL && answer.text != NULL && strcmp(answer.text, json_string_value(text)) == 0;
-    return holds ? answer : (struct open_item_answer){0};
+    return holds ? answer : (struct change_request_answer){0};
 }
 
 void screening_apply_stored_overrides(const struct draft_change_requests *d,

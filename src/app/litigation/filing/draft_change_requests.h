@@ -14,7 +14,7 @@
 
 /* Staff's decoded answer to a change that a court or a reviewer has requested. The texts belong to
  * struct draft_change_requests, and are NULL if the answer lacks them. */
-struct open_item_answer {
+struct change_request_answer {
     bool        is_given; /* false if staff have not answered; the other fields are then empty */
     const char *text, *by, *why, *action, *method;
     int64_t     at_ms;
@@ -29,9 +29,9 @@ enum change_request_source {
 const char *change_request_source_name(enum change_request_source from);
 
 struct draft_change_request {
-    enum change_request_source from;
-    const char                *key, *code, *title, *detail;
-    struct open_item_answer    answer;
+    enum change_request_source   from;
+    const char                  *key, *code, *title, *detail;
+    struct change_request_answer answer;
 };
 
 struct draft_change_requests {
@@ -59,14 +59,14 @@ enum gz_err change_requests_read_with_answers(const struct litigation_context *l
                                               struct loaded_suit           *s,
                                               struct draft_change_requests *out);
 /* Returns the stored answer with this key. Its is_given is false if there is none. */
-struct open_item_answer change_requests_find_answer(const struct draft_change_requests *requests,
-                                                    const char                         *key);
+struct change_request_answer change_requests_find_answer(
+    const struct draft_change_requests *requests, const char *key);
 /* Returns the number of change requests that staff have not answered. */
-size_t                  change_requests_count_unanswered(const struct draft_change_requests *d);
+size_t  change_requests_count_unanswered(const struct draft_change_requests *d);
 /* Returns true if staff have answered a change request since the suit was drafted, or if an answer
  * has become void since then. */
-bool                    change_request_answers_outdate_draft(const struct draft_change_requests *d,
-                                                             const struct suit                  *s);
+bool    change_request_answers_outdate_draft(const struct draft_change_requests *d,
+                                             const struct suit                  *s);
 /* Returns a new array of those `changes` (edits since the draft) that staff did not make in answer
  * to a change request. */
 json_t *edits_not_answering_any_request(const struct draft_change_requests *d, const struct suit *s,
@@ -75,14 +75,14 @@ json_t *edits_not_answering_any_request(const struct draft_change_requests *d, c
 /* Staff may override a screening result by giving a reason. These two functions return the key and
  * the result's text under which that reason is stored, as new references. The reason covers all
  * results with the same code, until their text changes. */
-json_t                 *screening_override_storage_key(enum screening_finding_code id);
-json_t                 *screening_text_to_override(const struct screening_results *findings,
-                                                   enum screening_finding_code     id);
+json_t                      *screening_override_storage_key(enum screening_finding_code id);
+json_t                      *screening_text_to_override(const struct screening_results *findings,
+                                                        enum screening_finding_code     id);
 /* Returns the stored reason for overriding this screening result. Its is_given is false if none
  * applies. */
-struct open_item_answer screening_find_override_reason(const struct draft_change_requests *d,
-                                                       const struct screening_results     *findings,
-                                                       enum screening_finding_code         id);
+struct change_request_answer screening_find_override_reason(
+    const struct draft_change_requests *d, const struct screening_results *findings,
+    enum screening_finding_code id);
 
 /* Turns each blocking screening result into a warning if staff have stored a reason for overriding
  * it. */
@@ -97,7 +97,7 @@ enum gz_err change_requests_apply_answers_to_draft(const struct litigation_conte
                                                    struct screened_loan            *loan,
                                                    json_t                          *stored_edits);
 /* Returns an answer's wording in the supplement's cover letter (补正说明), as a new reference. */
-json_t     *change_request_answer_text_for_court(const struct open_item_answer *answer);
+json_t     *change_request_answer_text_for_court(const struct change_request_answer *answer);
 
 /* Returns staff's answers to the court's requests as a supplement's field "replies":
  * [{"code","text"}]. The caller owns the result. */

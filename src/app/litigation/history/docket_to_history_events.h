@@ -14,8 +14,8 @@ enum gz_err docket_events_add_to_history(const struct litigation_context *l, int
                                          struct loan_history     *history,
                                          struct reported_appeals *appeals);
 /* Adds the events of one filed suit to the loan's history. Each of the suit's defendants must
- * already have its key in that history. The suit's `notes` and `collateral` must be lists of the
- * history's keys for loan notes and assets; a list whose array is NULL means all. */
+ * already have its key in that history. The suit's `loan_note_numbers` and `collateral` must be
+ * lists of the history's keys for loan notes and assets; a list whose array is NULL means all. */
 enum gz_err docket_events_add_for_suit(const struct suit_as_filed *on_file,
                                        enum deadline_viewpoint     viewpoint,
                                        struct loan_history        *history);

@@ -66,14 +66,14 @@ static enum gz_err build_form_of_kind(struct motion_builder *d, enum motion_kind
 }
 
 enum gz_err motion_build_form_with_court_file(const struct motion_suit_context *m,
-                                              enum motion_kind kind, struct court_file *file,
+                                              enum motion_kind kind, struct court_case_file *file,
                                               json_t **out, struct buf *why)
 {
     DEFER(motion_builder_fini)
     struct motion_builder d = {.context = m, .day = m->today, .file = *file, .why = why};
     const enum gz_err     e = build_form_of_kind(&d, kind);
     *file = d.file;
-    d.file = (struct court_file){0};
+    d.file = (struct court_case_file){0};
     if (e == GZ_OK) *out = json_incref(d.form);
     return e;
 }
@@ -81,7 +81,7 @@ enum gz_err motion_build_form_with_court_file(const struct motion_suit_context *
 enum gz_err motion_build_form(const struct motion_suit_context *m, enum motion_kind kind,
                               json_t **out, struct buf *why)
 {
-    DEFER(court_case_file_fini) struct court_file file = {0};
+    DEFER(court_case_file_fini) struct court_case_file file = {0};
     return motion_build_form_with_court_file(m, kind, &file, out, why);
 }
 

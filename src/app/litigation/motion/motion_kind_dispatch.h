@@ -46,9 +46,9 @@ enum gz_err motion_build_form(const struct motion_suit_context *m, enum motion_k
 /* Builds a motion's form like motion_build_form, but faster when several forms are needed. The
  * first call reads what the court has on file into *file, and later calls reuse that. The caller
  * passes *file zeroed, and frees it. */
-struct court_file;
+struct court_case_file;
 enum gz_err motion_build_form_with_court_file(const struct motion_suit_context *m,
-                                              enum motion_kind kind, struct court_file *file,
+                                              enum motion_kind kind, struct court_case_file *file,
                                               json_t **out, struct buf *why);
 /* Builds the motion's text, all that its documents and filing will say, from the form's answers.
  * *motion_json is a new reference:

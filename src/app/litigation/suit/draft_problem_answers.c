@@ -15,7 +15,7 @@ struct problem_answer_decrypt_context {
     json_t                          *answers;
 };
 
-static enum gz_err decrypt_draft_problem_answer(void *ctx, const struct open_item_answer *a)
+static enum gz_err decrypt_draft_problem_answer(void *ctx, const struct draft_problem_answer_row *a)
 {
     const struct problem_answer_decrypt_context *x = ctx;
     DEFER(wiped_buf_fini) struct buf             text = {0};
@@ -62,8 +62,8 @@ enum gz_err draft_problem_answer_store(const struct litigation_context *l, const
     TRY(encrypt_draft_problem_answer(l, matter_id, whole, &sealed));
     DB_BEGIN(l->db);
     TRY(matter_get_id(l->db, matter_id, &m));
-    TRY(draft_problem_answer_row_add(l->db,
-                                     &(struct open_item_answer){matter_id, buf_bytes(&sealed)}));
+    TRY(draft_problem_answer_row_add(
+        l->db, &(struct draft_problem_answer_row){matter_id, buf_bytes(&sealed)}));
     const struct audit a = {.at_ms = time_to_ms(now),
                             .action = BYTES_LIT("suit_demand_answered"),
                             .matter = bytes_str(m.handle),

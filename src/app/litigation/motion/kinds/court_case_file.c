@@ -17,11 +17,11 @@
 
 enum { NUMBER_SIZE = 24 };
 
-void court_case_file_fini(struct court_file *f)
+void court_case_file_fini(struct court_case_file *f)
 {
     json_t *owned[] = {f->sent, f->parties, f->claim, f->filed_evidence, f->evidence, f->assets};
     for (size_t i = 0; i < COUNT_OF(owned); i++) json_decref(owned[i]);
-    *f = (struct court_file){0};
+    *f = (struct court_case_file){0};
 }
 
 json_int_t court_case_file_next_item_number(const json_t *items_by_number)
@@ -34,7 +34,7 @@ json_int_t court_case_file_next_item_number(const json_t *items_by_number)
     return last + 1;
 }
 
-bool court_case_file_claims_loan_note(const struct court_file *f, struct bytes note_number)
+bool court_case_file_claims_loan_note(const struct court_case_file *f, struct bytes note_number)
 {
     return loan_note_is_in_list(json_object_get(f->claim, "subject"), note_number);
 }
@@ -63,7 +63,7 @@ enum filing_legal_effect { FILING_HAS_NO_EFFECT, FILING_AWAITS_RULING, FILING_IN
 
 struct court_case_file_builder {
     const struct motion_suit_context *m;
-    struct court_file                *file;
+    struct court_case_file           *file;
     json_t     *participants;          /* the participants that the court has accepted */
     struct hash approved;              /* the digest of the suit version that the court has */
     bool        has_counter_amendment; /* an amendment was submitted at the counter */
@@ -80,7 +80,7 @@ static void set_json_item_by_number(json_t *items_by_number, json_int_t number, 
     json_object_set_new(items_by_number, key, value);
 }
 
-static void index_evidence_and_assets(struct court_file *file, const json_t *filing_json)
+static void index_evidence_and_assets(struct court_case_file *file, const json_t *filing_json)
 {
     JSON_EACH(item, json_object_get(filing_json, "evidence"))
         set_json_item_by_number(file->evidence, json_member_int(item, "number"),
@@ -94,7 +94,7 @@ static enum gz_err mark_evidence_filed(void *filed_set, const char *record)
     return json_put(filed_set, record, json_true());
 }
 
-static enum gz_err mark_evidence_items_filed(struct court_file *file, const json_t *items)
+static enum gz_err mark_evidence_items_filed(struct court_case_file *file, const json_t *items)
 {
     char key[EVIDENCE_KEY_SIZE];
     JSON_EACH(item, items)
@@ -140,7 +140,7 @@ static bool was_dropped_or_unsent(const struct filing *f)
            (f->context.state == FILING_HELD && filing_is_unsent(f));
 }
 
-static void set_motion_status_in_court_file(struct court_file *file, enum motion_kind kind,
+static void set_motion_status_in_court_file(struct court_case_file *file, enum motion_kind kind,
                                             struct date              received_on,
                                             enum filing_legal_effect effect)
 {
@@ -221,7 +221,7 @@ static enum gz_err load_filed_suit_version(struct court_case_file_builder *x)
  * filing data. */
 static enum gz_err complete_court_file_from_suit(struct court_case_file_builder *x)
 {
-    struct court_file        *file = x->file;
+    struct court_case_file   *file = x->file;
     DEFER(json_unref) json_t *line = NULL, *items = json_object(), *assets = json_object();
     DEFER(json_unref) json_t *evidence = suit_evidence_list_items(file->sent);
     json_t                   *name;
@@ -288,18 +288,19 @@ static enum gz_err build_court_file_from_filings(struct court_case_file_builder 
     return complete_court_file_from_suit(x);
 }
 
-enum gz_err court_case_file_of_suit(const struct motion_suit_context *m, struct court_file *out)
+enum gz_err court_case_file_of_suit(const struct motion_suit_context *m,
+                                    struct court_case_file           *out)
 {
     DEFER(court_case_file_fini)
-    struct court_file file = {.claim = json_object(),
-                              .filed_evidence = json_object(),
-                              .evidence = json_object(),
-                              .assets = json_object()};
+    struct court_case_file file = {.claim = json_object(),
+                                   .filed_evidence = json_object(),
+                                   .evidence = json_object(),
+                                   .assets = json_object()};
     DEFER(court_case_file_builder_fini) struct court_case_file_builder x = {.m = m, .file = &file};
     TRY(build_court_file_from_filings(&x));
     TRY(motions_of_suit(m->l, m->suit, apply_motion_filed_at_counter, &x));
     TRY(set_court_file_parties(&x));
     *out = file;
-    file = (struct court_file){0};
+    file = (struct court_case_file){0};
     return GZ_OK;
 }

@@ -4,7 +4,7 @@
 #pragma once
 #include "app/litigation/motion/motion_kind_dispatch.h"
 
-struct court_file {
+struct court_case_file {
     json_t  *sent; /* the suit's JSON in the version that was filed (docs/dev/documents.md) */
     /* The ID of the newest manual edit that the filed version of the suit includes. */
     int64_t  last_edit_id;
@@ -29,15 +29,16 @@ struct court_file {
      * refuse; year 0 if there is none. */
     struct date motion_received_on[MOTION_KINDS];
 };
-void        court_case_file_fini(struct court_file *f); /* Use with DEFER. */
-enum gz_err court_case_file_of_suit(const struct motion_suit_context *m, struct court_file *out);
+void        court_case_file_fini(struct court_case_file *f); /* Use with DEFER. */
+enum gz_err court_case_file_of_suit(const struct motion_suit_context *m,
+                                    struct court_case_file           *out);
 
 /* Returns the next free number in an object that is keyed by the numbers of evidence or assets. */
-json_int_t  court_case_file_next_item_number(const json_t *items_by_number);
+json_int_t court_case_file_next_item_number(const json_t *items_by_number);
 /* Whether the suit claims the loan note with this number. */
-bool        court_case_file_claims_loan_note(const struct court_file *f, struct bytes note_number);
+bool    court_case_file_claims_loan_note(const struct court_case_file *f, struct bytes note_number);
 /* Returns a new array of the defendants among the participants. */
-json_t     *defendants_of_participants(const json_t *participants);
-/* Builds the suit's filing data (filing_json.h) as a new reference. GZ_MALFORMED: the suit is
+json_t *defendants_of_participants(const json_t *participants);
+/* Builds the suit's filing data (court_filing_json.h) as a new reference. GZ_MALFORMED: the suit is
  * incomplete. */
 enum gz_err suit_build_filing_data(const json_t *suit, json_t **out);

@@ -9,7 +9,7 @@
 
 #define NOW_IS "变更为："
 
-static const char *complaint_remarks_of(const struct court_file *file)
+static const char *complaint_remarks_of(const struct court_case_file *file)
 {
     return json_member_str(json_object_get(file->claim, "elements"), "other_facts");
 }
@@ -42,7 +42,7 @@ static void add_participant_changes(json_t *list, const json_t *before, const js
 
 /* Returns the last address for service that an amendment has added to the complaint's remarks;
  * empty if there is none. */
-static struct bytes reported_service_address(const struct court_file *file, const char *label)
+static struct bytes reported_service_address(const struct court_case_file *file, const char *label)
 {
     DEFER(json_unref) json_t *prefix = json_sprintf("%s" NOW_IS, label);
     const char               *last = NULL;
@@ -53,7 +53,7 @@ static struct bytes reported_service_address(const struct court_file *file, cons
                         : (struct bytes){(const uint8_t *)last, strcspn(last, "\n")};
 }
 
-static void add_service_address_change(json_t *list, const struct court_file *file,
+static void add_service_address_change(json_t *list, const struct court_case_file *file,
                                        const json_t                *defendant,
                                        struct party_namesake_suffix namesake_suffix)
 {
@@ -73,7 +73,7 @@ static void add_service_address_change(json_t *list, const struct court_file *fi
                         json_true());
 }
 
-json_t *defendant_contact_changes_find(const struct court_file *file, const json_t *suit,
+json_t *defendant_contact_changes_find(const struct court_case_file *file, const json_t *suit,
                                        const json_t *filing_json)
 {
     json_t       *list = json_array();
@@ -90,7 +90,7 @@ json_t *defendant_contact_changes_find(const struct court_file *file, const json
     return list;
 }
 
-enum gz_err add_address_changes_to_remarks(const struct court_file *file,
+enum gz_err add_address_changes_to_remarks(const struct court_case_file *file,
                                            const json_t *contact_changes, json_t *elements)
 {
     DEFER(wiped_buf_fini) struct buf remarks = {0};

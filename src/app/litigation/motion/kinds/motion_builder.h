@@ -20,7 +20,7 @@ struct motion_builder {
     const struct motion_suit_context *context;
     /* The draft's date: today, or earlier when checking a stored draft. */
     struct date                       day;
-    struct court_file                 file;
+    struct court_case_file            file;
     const json_t                *answers; /* the submitted form; NULL if only the form is wanted */
     json_t                      *form, *values, *dependencies, *text;
     /* The loan's valid repayments, as pairs of date and fen: [["2026-03-02", 10000]]. */

@@ -38,7 +38,7 @@ static enum gz_err map_data_error_to_conflict(enum gz_err e)
 enum edit_timing { EDITED_BEFORE_FILING, EDITED_AFTER_FILING };
 
 /* Returns a new array of the manual edits made before, or since, the filed draft. */
-static json_t *edits_before_or_after_filing(const struct court_file *file, const json_t *edits,
+static json_t *edits_before_or_after_filing(const struct court_case_file *file, const json_t *edits,
                                             enum edit_timing timing)
 {
     json_t *list = json_array();
@@ -50,7 +50,7 @@ static json_t *edits_before_or_after_filing(const struct court_file *file, const
 }
 
 /* Returns a new array of the filed suit's costs, with later edits applied. */
-static json_t *filed_costs_with_later_edits(const struct court_file *file, const json_t *edits)
+static json_t *filed_costs_with_later_edits(const struct court_case_file *file, const json_t *edits)
 {
     DEFER(json_unref)
     json_t *later = edits_before_or_after_filing(file, edits, EDITED_AFTER_FILING);

@@ -28,8 +28,8 @@ static bool record_set_contains(const json_t *record_set, struct bytes id)
  * - records that the court already has;
  * - records printed in an exhibit that the court has, except in an interest calculation;
  * - records about loan notes that the suit does not claim. */
-static enum gz_err find_submitted_records(const struct court_file *file, const struct loan_facts *f,
-                                          json_t **out)
+static enum gz_err find_submitted_records(const struct court_case_file *file,
+                                          const struct loan_facts *f, json_t **out)
 {
     *out = json_copy(file->filed_evidence);
     for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;

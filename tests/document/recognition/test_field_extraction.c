@@ -69,7 +69,7 @@ static void another_paper_that_overlaps_is_told(void **state)
 static void a_name_in_radicals_is_read_in_characters(void **state)
 {
     (void)state;
-    DEFER(text_line_fini) struct text_line l = {0};
+    DEFER(text_line_fini) struct ocr_text_line l = {0};
     assert_ok(buf_add_str(&l.text, "\u2f45\u00ad\u2f29\u2022\u2ee2"));
     for (size_t k = 0; k < l.text.n; k++) assert_ok(buf_add_byte(&l.sure, 100));
     assert_ok(text_line_normalise(&l));
