@@ -5,7 +5,7 @@ import { ElementPlusResolver } from 'unplugin-vue-components/resolvers'
 import { defineConfig, type Plugin } from 'vite'
 import { helpPages } from './tools/help-pages.ts'
 import { offlineWorker } from './tools/offline-worker.ts'
-import { programWords } from './tools/program-words.ts'
+import { verifierTexts } from './tools/verifier-texts.ts'
 import { selfChecking } from './tools/self-checking.ts'
 
 const here = (path: string) => fileURLToPath(new URL(path, import.meta.url))
@@ -44,7 +44,7 @@ export default defineConfig(({ mode }) => {
   const entries = isForPhones ? [mode] : ['bank', 'court', 'open']
   return {
     plugins: [
-      programWords(),
+      verifierTexts(),
       vue({ features: { optionsAPI: !isForPhones } }),
       isForPhones ? compileHint() : deskPlugins(),
     ],

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import vue from '@vitejs/plugin-vue'
 import { build, type Plugin, type Rolldown } from 'vite'
-import { programWords } from './program-words.ts'
+import { verifierTexts } from './verifier-texts.ts'
 
 const own = (name: string) =>
   fileURLToPath(new URL(`../src/self-checking/${name}`, import.meta.url))
@@ -41,11 +41,11 @@ export const selfChecking = (verifyCore: string, target: string[]): Plugin => ({
     const { output } = (await build({
       configFile: false,
       logLevel: 'error',
-      plugins: [programWords(), vue()],
+      plugins: [verifierTexts(), vue()],
       resolve: {
         alias: [
           { find: 'verify-core', replacement: verifyCore },
-          { find: /^\.\/(verify\/)?source$/, replacement: own('source.ts') },
+          { find: /^\.\/(verify\/)?verifier_source$/, replacement: own('embedded-content.ts') },
         ],
       },
       build: {

@@ -1,4 +1,4 @@
-"""Sends a list to be saved for Excel, as web/src/common/list-output.ts does."""
+"""Sends a list to be saved for Excel, as web/src/common/list-export.ts does."""
 import json
 from typing import Any
 

@@ -2,10 +2,10 @@
 import { computed, ref } from 'vue'
 import type { components } from '../api/bank'
 import EmptyState from '../common/EmptyState.vue'
-import { unwrap } from '../common/client'
+import { getDataOrThrow } from '../common/client'
 import { longDate } from '../common/format'
-import { useLoad } from '../common/load'
-import { signedIn } from '../common/session'
+import { useLoad } from '../common/use-load'
+import { completeSignIn } from '../common/session'
 import StaffRegister from './accounts/StaffRegister.vue'
 import { peopleOf, type Person } from './accounts/register'
 import { bank } from './client'
@@ -20,7 +20,7 @@ import { useToday } from './today'
  * the codes stay above the list until the approver dismisses them. */
 type AccountChangeResult = components['schemas']['AccountsChanged']
 const invitations = ref<AccountChangeResult['invitations']>([])
-const { data: page, error, reload } = useLoad(() => unwrap(bank.GET('/api/accounts')))
+const { data: page, error, reload } = useLoad(() => getDataOrThrow(bank.GET('/api/accounts')))
 const people = computed(() => peopleOf(page.value))
 const frame = useToday()
 /**
@@ -38,7 +38,7 @@ const sendTo =
     void frame.reload()
     // Reload the session too, because the warnings about accounts are part of the session.
     const [{ data }] = await Promise.all([bank.GET('/api/session'), reload()])
-    if (data) signedIn(data)
+    if (data) completeSignIn(data)
     said.value = person ? `${person}：${answer.says}` : answer.says
     scrollTo(0, 0)
   }

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import EmptyState from '../common/EmptyState.vue'
-import { unwrap } from '../common/client'
-import { longDate, monthDay, withoutCode } from '../common/format'
-import { useLoad } from '../common/load'
-import { may } from '../common/session'
+import { getDataOrThrow } from '../common/client'
+import { longDate, monthDay, stripErrorCode } from '../common/format'
+import { useLoad } from '../common/use-load'
+import { hasPermission } from '../common/session'
 import { bank } from './client'
 import { useToday, type Schemas } from './today'
 
@@ -12,7 +12,7 @@ import { useToday, type Schemas } from './today'
  * After the bank or its court was restored from a backup: shows what was recovered automatically,
  * and what a person must decide.
  */
-const { data, error, reload } = useLoad(() => unwrap(bank.GET('/api/restored')), 30)
+const { data, error, reload } = useLoad(() => getDataOrThrow(bank.GET('/api/restored')), 30)
 const today = useToday()
 const isBusy = ref(false)
 const refusal = ref('')
@@ -35,15 +35,15 @@ const act = async (call: () => Promise<unknown>) => {
 const takeOver = () =>
   act(async () => {
     const body = { unnoted: withUnnoted.value }
-    result.value = await unwrap(bank.POST('/api/restored/import', { body }))
+    result.value = await getDataOrThrow(bank.POST('/api/restored/import', { body }))
   })
 const take = (reference: string) =>
   act(() => {
     const body = { reference, contract_no: contracts.value[reference]?.trim() ?? '' }
-    return unwrap(bank.POST('/api/restored/take', { body }))
+    return getDataOrThrow(bank.POST('/api/restored/take', { body }))
   })
 const finish = (reference: string) =>
-  act(() => unwrap(bank.POST('/api/restored/done', { body: { reference } })))
+  act(() => getDataOrThrow(bank.POST('/api/restored/done', { body: { reference } })))
 
 /** Formats Unix milliseconds as a date and time in Beijing. */
 const moment = (ms: number): string => {
@@ -91,7 +91,7 @@ const heading = computed(() => {
         <dt>法院的申请</dt>
         <dd>已从法院接管 {{ data.import.filings.taken_over }} 件</dd>
       </dl>
-      <label v-if="data.import.unnoted && may('restore.import')" class="sure">
+      <label v-if="data.import.unnoted && hasPermission('restore.import')" class="sure">
         <input v-model="withUnnoted" type="checkbox" />
         <span
           >其中 {{ data.import.unnoted }} 笔不在 submitted
@@ -100,7 +100,7 @@ const heading = computed(() => {
       </label>
       <div class="do">
         <el-button
-          v-if="may('restore.import')"
+          v-if="hasPermission('restore.import')"
           type="primary"
           :loading="isBusy"
           :disabled="data.import.unnoted > 0 && !withUnnoted"
@@ -122,7 +122,7 @@ const heading = computed(() => {
         <li v-for="one in data.found" :key="one.reference">
           <div>
             <h3 class="num">{{ one.reference }}</h3>
-            <p>{{ withoutCode(one.words) }}</p>
+            <p>{{ stripErrorCode(one.words) }}</p>
             <p class="note">
               {{ one.label
               }}<template v-if="one.status.received_at"
@@ -140,7 +140,7 @@ const heading = computed(() => {
               >接管至该笔贷款</el-button
             >
             <el-button
-              v-if="may('restore.settle')"
+              v-if="hasPermission('restore.settle')"
               :disabled="isBusy"
               @click="finish(one.reference)"
               >确认已核实</el-button

@@ -3,8 +3,8 @@ import { computed, ref } from 'vue'
 import { useRoute } from 'vue-router'
 import EmptyState from '../common/EmptyState.vue'
 import StatusBadge from '../common/StatusBadge.vue'
-import Verbatim from '../common/Verbatim.vue'
-import { may } from '../common/session'
+import TextWithUntranslatedNames from '../common/TextWithUntranslatedNames.vue'
+import { hasPermission } from '../common/session'
 import Indicators from './alarms/Indicators.vue'
 import StandbyStatus from './alarms/StandbyStatus.vue'
 import { alarms, fetchAlarms, pollAlarms, hasAlarmsEntry, silence } from './alarms/current-alarms'
@@ -22,7 +22,7 @@ void fetchAlarms()
 pollAlarms(() => !hasAlarmsEntry())
 const route = useRoute()
 /** Only operators need an alarm's code, by which their manual and monitors name it. */
-const isOperator = may('backup')
+const isOperator = hasPermission('backup')
 const COMMAND = /([a-z][\w/-]*(?: [a-z-]+)*)/
 const all = computed(() => alarms.value?.groups.flatMap((group) => group.items) ?? [])
 const chosen = ref<string>()
@@ -65,7 +65,7 @@ const recordAction = async (act: Action, values: Values) => {
                 <dt>处理人</dt>
                 <dd>{{ item.who }}</dd>
                 <dt>下一环节</dt>
-                <dd><Verbatim :text="item.next" :names="COMMAND" /></dd>
+                <dd><TextWithUntranslatedNames :text="item.next" :names="COMMAND" /></dd>
               </dl>
               <ActionButtons
                 v-if="item.acts.length"

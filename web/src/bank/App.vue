@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import zhCn from 'element-plus/es/locale/lang/zh-cn'
 import { computed } from 'vue'
-import DeskLayout, { type NavItem } from '../common/DeskLayout.vue'
+import StaffLayout, { type NavItem } from '../common/StaffLayout.vue'
 import PendingActions from '../common/PendingActions.vue'
-import { may, session } from '../common/session'
+import { hasPermission, session } from '../common/session'
 import BusinessStoppedBanner from './BusinessStoppedBanner.vue'
 import PublishingStoppedBanner from './PublishingStoppedBanner.vue'
 import SectionTabs from './SectionTabs.vue'
@@ -24,16 +24,19 @@ const nav = computed<NavItem[]>(() => {
   const beside: { [key in EntryName]?: Partial<NavItem> } = {
     review: {
       count: counts && counts.reviews + (counts.decisions ?? 0),
-      hot: due.some((task) => task.kind === 'approve'),
+      isUrgent: due.some((task) => task.kind === 'approve'),
     },
     exports: { count: worklists },
     grievances: { count: worklists },
     settlements: { count: counts?.settlements },
-    today: { count: (may('suit.list') ? today : business).value?.due_now ?? 0, hot: true },
+    today: {
+      count: (hasPermission('suit.list') ? today : business).value?.due_now ?? 0,
+      isUrgent: true,
+    },
     suits: { count: counts?.suits },
-    filings: { count: counts?.waiting_cases, hot: counts?.is_hot, also: ['/seals'] },
-    robots: { count: waiting.value, hot: true },
-    alarms: { count: alarms.value, hot: true },
+    filings: { count: counts?.waiting_cases, isUrgent: counts?.is_hot, relatedPaths: ['/seals'] },
+    robots: { count: waiting.value, isUrgent: true },
+    alarms: { count: alarms.value, isUrgent: true },
   }
   return menu().map((entry) => ({ ...entry, ...beside[entry.key] }))
 })
@@ -54,11 +57,11 @@ const nameIn = (thing: { borrower?: string; case?: { borrower: string }; contrac
 
 <template>
   <el-config-provider :locale="zhCn">
-    <DeskLayout
+    <StaffLayout
       side="bank"
       house="银行工作台"
       :nav="nav"
-      :find-at="!session || may('loan.find') ? '/loans' : undefined"
+      :find-at="!session || hasPermission('loan.find') ? '/loans' : undefined"
       is-find-private
       find-hint="姓名、合同号、电话、案号"
       :keys="KEYS"
@@ -70,6 +73,6 @@ const nameIn = (thing: { borrower?: string; case?: { borrower: string }; contrac
       <RouterView />
       <PendingActions :name-in="nameIn" />
       <template #foot>按 <b>?</b> 查看快捷键</template>
-    </DeskLayout>
+    </StaffLayout>
   </el-config-provider>
 </template>

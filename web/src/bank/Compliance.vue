@@ -2,11 +2,11 @@
 import { computed } from 'vue'
 import EmptyState from '../common/EmptyState.vue'
 import StatusBadge from '../common/StatusBadge.vue'
-import { unwrap } from '../common/client'
-import { longTime } from '../common/format'
-import { useLoad } from '../common/load'
-import ListOutput from '../common/ListOutput.vue'
-import type { Column } from '../common/list-output'
+import { getDataOrThrow } from '../common/client'
+import { longDateTime } from '../common/format'
+import { useLoad } from '../common/use-load'
+import ListExportButtons from '../common/ListExportButtons.vue'
+import type { ExportColumn } from '../common/list-export'
 import { bank } from './client'
 import PageHeader from './ui/PageHeader.vue'
 
@@ -18,7 +18,7 @@ const STATES = {
   operator: { tone: 'info', word: '由本行落实' },
   outside: { tone: 'wait', word: '产品范围外' },
 } as const
-const { data, error } = useLoad(() => unwrap(bank.GET('/api/compliance')))
+const { data, error } = useLoad(() => getDataOrThrow(bank.GET('/api/compliance')))
 const title = computed(() =>
   Object.entries(STATES)
     .map(([state, { word }]) => ({
@@ -30,7 +30,7 @@ const title = computed(() =>
     .join('，'),
 )
 
-const COLUMNS: Column<NonNullable<typeof data.value>['promises'][number]>[] = [
+const COLUMNS: ExportColumn<NonNullable<typeof data.value>['promises'][number]>[] = [
   ['承诺或规定', (one) => one.promise],
   ['说明', (one) => one.note],
   ['状态', (one) => STATES[one.state].word],
@@ -46,12 +46,12 @@ const COLUMNS: Column<NonNullable<typeof data.value>['promises'][number]>[] = [
   <EmptyState v-else-if="!data" kind="loading" />
   <template v-else>
     <PageHeader :title="title">
-      依据本系统截至 {{ longTime(data.at) }} 的运行记录，不代替测评结论。对外公示的内容见<a
+      依据本系统截至 {{ longDateTime(data.at) }} 的运行记录，不代替测评结论。对外公示的内容见<a
         href="/about"
         >服务公示</a
       >。
       <template #do>
-        <ListOutput name="合规对照" :rows="data.promises" :columns="COLUMNS" />
+        <ListExportButtons name="合规对照" :rows="data.promises" :columns="COLUMNS" />
       </template>
     </PageHeader>
     <section class="panel">
@@ -78,7 +78,7 @@ const COLUMNS: Column<NonNullable<typeof data.value>['promises'][number]>[] = [
             <td>
               <p v-if="one.alarm" class="urgent">告警：{{ one.alarm }}</p>
               {{ one.result || '—' }}
-              <p v-if="one.at" class="note num">{{ longTime(one.at) }}</p>
+              <p v-if="one.at" class="note num">{{ longDateTime(one.at) }}</p>
             </td>
             <td>
               <code v-if="one.command" class="mono">{{ one.command }}</code><template v-else

@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import EmptyState from '../common/EmptyState.vue'
-import ListOutput from '../common/ListOutput.vue'
+import ListExportButtons from '../common/ListExportButtons.vue'
 import StatusBadge from '../common/StatusBadge.vue'
-import { unwrap } from '../common/client'
-import { daysLeftText, yuan } from '../common/format'
-import { describeFilter } from '../common/list-output'
-import { useLoad } from '../common/load'
+import { getDataOrThrow } from '../common/client'
+import { daysLeftText, formatYuan } from '../common/format'
+import { joinFilterLabels } from '../common/list-export'
+import { useLoad } from '../common/use-load'
 import { session } from '../common/session'
-import { labelOfStage } from '../common/states'
+import { caseStageLabel } from '../common/case-states'
 import { bank } from './client'
 import {
   COLUMNS,
@@ -28,7 +28,7 @@ import { pageOfSuit } from './reports/figures'
 
 /** Lists the cases in enforcement with their measures, the earliest deadline first. */
 const PAGE_ROWS = 100
-const { data, error, reload } = useLoad(() => unwrap(bank.GET('/api/enforcement')), 60)
+const { data, error, reload } = useLoad(() => getDataOrThrow(bank.GET('/api/enforcement')), 60)
 const today = computed(() => session.value?.today ?? '')
 const all = computed(() => [...(data.value?.rows ?? [])].sort(byNextDay))
 
@@ -46,7 +46,7 @@ const rowsOf = (key: string) =>
 const views = computed(() => STAGES.map((view) => ({ ...view, n: rowsOf(view.key).length })))
 const rows = computed(() => rowsOf(stage.value))
 const filter = computed(() =>
-  describeFilter(
+  joinFilterLabels(
     stage.value !== 'all' && STAGES.find((view) => view.key === stage.value)?.name,
     officer.value && `经办人：${officer.value}`,
     words.value.trim() && '按关键词筛选',
@@ -58,7 +58,7 @@ watch([stage, officer, words], () => (shown.value = PAGE_ROWS))
 const isUrgent = (row: EnforcementRow) => isDueSoon(row, today.value)
 const title = computed(() =>
   rows.value.length
-    ? `执行案件 ${rows.value.length} 件，欠款合计 ${yuan(totalOwed(rows.value))} 元`
+    ? `执行案件 ${rows.value.length} 件，欠款合计 ${formatYuan(totalOwed(rows.value))} 元`
     : '执行案件',
 )
 const unknown = computed(() => rows.value.filter((row) => !row.enforcement.owed.total).length)
@@ -71,7 +71,7 @@ const repeated = computed(() => rows.value.filter((row) => row.is_debt_repeated)
     <b v-if="unknown">{{ unknown }} 件的欠款不详，未计入合计。</b>
     <b v-if="repeated">{{ repeated }} 件的欠款与另案相同，未重复计入合计。</b>
     <template #do>
-      <ListOutput
+      <ListExportButtons
         v-if="rows.length"
         name="执行案件清单"
         :rows="rows"
@@ -132,17 +132,17 @@ const repeated = computed(() => rows.value.filter((row) => row.is_debt_repeated)
           </td>
           <td>
             <StatusBadge :tone="row.progress.tone" plain>{{
-              labelOfStage(row.progress)
+              caseStageLabel(row.progress)
             }}</StatusBadge>
             <p v-if="row.enforcement.number" class="nowrap">{{ row.enforcement.number }}</p>
             <p v-else-if="row.enforcement.since" class="note">执行案号未登记</p>
             <p class="note">{{ row.suit.court }}</p>
           </td>
           <td class="right num nowrap">
-            {{ row.enforcement.owed.total ? yuan(row.enforcement.owed.total) : '不详' }}
+            {{ row.enforcement.owed.total ? formatYuan(row.enforcement.owed.total) : '不详' }}
             <p v-if="row.enforcement.owed.is_estimate" class="note">估算</p>
             <p v-if="Number(row.enforcement.recovered)" class="note">
-              已收回 {{ yuan(row.enforcement.recovered) }}
+              已收回 {{ formatYuan(row.enforcement.recovered) }}
             </p>
           </td>
           <td>

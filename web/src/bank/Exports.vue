@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { saveResponse } from '../common/client'
-import { signedIn } from '../common/session'
+import { downloadResponseAsFile } from '../common/client'
+import { completeSignIn } from '../common/session'
 import WorklistPage from './WorklistPage.vue'
 import { bank } from './client'
 
@@ -10,7 +10,7 @@ const failure = ref<{ number: string; why: string }>()
 const download = async (number: string, reload: () => unknown) => {
   isBusy.value = true
   failure.value = undefined
-  await saveResponse(`/api/exports/${number}/file`, {}, `导出-${number}.zip`).catch(
+  await downloadResponseAsFile(`/api/exports/${number}/file`, {}, `导出-${number}.zip`).catch(
     (refusal: Error) => (failure.value = { number, why: refusal.message }),
   )
   await reload()
@@ -18,7 +18,7 @@ const download = async (number: string, reload: () => unknown) => {
 }
 const refreshNotices = async () => {
   const { data } = await bank.GET('/api/session')
-  if (data) signedIn(data)
+  if (data) completeSignIn(data)
 }
 </script>
 

@@ -2,12 +2,12 @@
 import { computed, reactive, ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import EmptyState from '../common/EmptyState.vue'
-import ListOutput from '../common/ListOutput.vue'
+import ListExportButtons from '../common/ListExportButtons.vue'
 import StatusBadge from '../common/StatusBadge.vue'
-import { unwrap } from '../common/client'
-import { daysLeftText, yuan } from '../common/format'
-import { useLoad } from '../common/load'
-import { may, session } from '../common/session'
+import { getDataOrThrow } from '../common/client'
+import { daysLeftText, formatYuan } from '../common/format'
+import { useLoad } from '../common/use-load'
+import { hasPermission, session } from '../common/session'
 import { bank } from './client'
 import ActionButtons from './ui/ActionButtons.vue'
 import PageHeader from './ui/PageHeader.vue'
@@ -26,7 +26,10 @@ import {
 import { pageOfSuit } from './reports/figures'
 
 const BATCH_MAX = 50
-const { data, error, reload, follow } = useLoad(() => unwrap(bank.GET('/api/fees')), 60)
+const { data, error, reload, startPolling } = useLoad(
+  () => getDataOrThrow(bank.GET('/api/fees')),
+  60,
+)
 const today = computed(() => session.value?.today ?? '')
 const list = ref<FeeList>(useRoute().query.list === 'refunds' ? 'refunds' : 'due')
 const words = computed(() => FEE_LISTS[list.value])
@@ -44,7 +47,7 @@ watch(data, (sheet) => {
   const listed = new Set(LISTS.flatMap((of) => sheet![of].map((fee) => keyOf(fee, of))))
   for (const key of entered) if (!listed.has(key)) entered.delete(key)
 })
-follow(1, () => entered.size > 0)
+startPolling(1, () => entered.size > 0)
 const feesOf = (of: FeeList) =>
   (data.value?.[of] ?? []).filter((fee) => !entered.has(keyOf(fee, of)))
 
@@ -71,7 +74,7 @@ const title = computed(() => {
 })
 const unconfirmed = computed(() => feesOf('sent').filter((fee) => fee.is_late).length)
 
-const canEnter = computed(() => may('fee.pay') && list.value !== 'sent')
+const canEnter = computed(() => hasPermission('fee.pay') && list.value !== 'sent')
 const chosen = computed(() => fees.value.filter((fee) => ticked.has(keyOf(fee))))
 const sheet = computed(() => (chosen.value.length ? chosen.value : fees.value))
 const areTicked = (some: Fee[]) => some.every((fee) => ticked.has(keyOf(fee)))
@@ -110,7 +113,7 @@ const enter = async (_: Action, { on, voucher }: Values) => {
       reference,
       amount,
     }))
-    const { refused } = await unwrap(
+    const { refused } = await getDataOrThrow(
       bank.POST(path, { body: { on: on!, voucher: voucher!, items } }),
     )
     for (const fee of batch) {
@@ -136,7 +139,7 @@ const enter = async (_: Action, { on, voucher }: Values) => {
       >{{ unconfirmed }} 笔付款已超过两天，法院尚未确认到账。</b
     >
     <template #do>
-      <ListOutput
+      <ListExportButtons
         v-if="fees.length"
         :name="`诉讼费${words.name}清单`"
         :rows="sheet"
@@ -195,7 +198,7 @@ const enter = async (_: Action, { on, voucher }: Values) => {
               >（{{ daysLeftText(today, group.on) }}）</span
             >，{{ group.fees.length }} 笔
           </th>
-          <td class="right num">{{ group.total && yuan(group.total) }}</td>
+          <td class="right num">{{ group.total && formatYuan(group.total) }}</td>
           <td colspan="2" />
         </tr>
         <tr v-for="fee in group.fees" :key="fee.suit.reference">
@@ -210,12 +213,12 @@ const enter = async (_: Action, { on, voucher }: Values) => {
           <td>{{ fee.suit.court }}</td>
           <td class="num">{{ fee.suit.case_number }}</td>
           <td>
-            <RouterLink v-if="may('suit.read')" :to="pageOfSuit(fee.suit)">{{
+            <RouterLink v-if="hasPermission('suit.read')" :to="pageOfSuit(fee.suit)">{{
               fee.suit.borrower || fee.suit.reference
             }}</RouterLink>
             <template v-else>{{ fee.suit.borrower }}</template>
           </td>
-          <td class="right num">{{ fee.amount ? yuan(fee.amount) : '见法院文书' }}</td>
+          <td class="right num">{{ fee.amount ? formatYuan(fee.amount) : '见法院文书' }}</td>
           <td v-if="fee.pay_by">
             {{ fee.voucher }} <span class="note">缴费期限 {{ day(fee.pay_by) }}</span>
           </td>

@@ -1,12 +1,18 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import EmptyState from '../common/EmptyState.vue'
-import { isPending, sentTimes } from '../common/pending-actions'
-import { unwrap } from '../common/client'
-import { dayOf, daysLeftText, monthDay, withoutCode, yuan } from '../common/format'
-import { useLoad } from '../common/load'
-import { may } from '../common/session'
-import { isOver } from '../common/states'
+import { hasPendingAction, sendAttemptCount } from '../common/pending-actions'
+import { getDataOrThrow } from '../common/client'
+import {
+  formatDateWithYearIfFar,
+  daysLeftText,
+  monthDay,
+  stripErrorCode,
+  formatYuan,
+} from '../common/format'
+import { useLoad } from '../common/use-load'
+import { hasPermission } from '../common/session'
+import { isFilingFinished } from '../common/case-states'
 import FilingChanged from './FilingChanged.vue'
 import FilingRequest from './FilingRequest.vue'
 import { bank } from './client'
@@ -22,16 +28,16 @@ const emit = defineEmits<{ changed: [] }>()
 
 const { data, error, reload } = useLoad(
   () =>
-    unwrap(
+    getDataOrThrow(
       bank.GET('/api/filings/{reference}', { params: { path: { reference: props.reference } } }),
     ),
   30,
 )
-watch([() => props.stage, sentTimes], reload)
+watch([() => props.stage, sendAttemptCount], reload)
 const page = computed(() => `/filings?case=${props.reference}`)
 const one = computed(() => data.value?.case)
 const can = (act: Schemas['CaseDetail']['acts'][number]) =>
-  !isPending(page.value) && data.value?.acts.includes(act)
+  !hasPendingAction(page.value) && data.value?.acts.includes(act)
 const tasks = computed(() => data.value?.tasks ?? [])
 const changed = computed(() => tasks.value.find((task) => task.task === 'changed'))
 const others = computed(() => tasks.value.filter((t) => t.can_finish && t !== changed.value))
@@ -52,7 +58,7 @@ const finish = async (task: Schemas['CaseDetail']['tasks'][number], reason?: str
   refusal.value = ''
   try {
     const body = { reference: props.reference, filing: task.filing, task: task.task, reason }
-    await unwrap(bank.POST('/api/filings/done', { body }))
+    await getDataOrThrow(bank.POST('/api/filings/done', { body }))
     await reload()
     emit('changed')
   } catch (e) {
@@ -74,7 +80,8 @@ const toSuit = computed(() => [
  */
 const toMotions = computed(() => {
   const to = (kind: string) => `/suits/${props.reference}?motion=${kind}`
-  if (!changed.value || !may('suit.draft') || isOver(one.value?.stage)) return []
+  if (!changed.value || !hasPermission('suit.draft') || isFilingFinished(one.value?.stage))
+    return []
   const main = !changed.value.since?.includes('sold')
   return changed.value.since?.includes('settled')
     ? [{ key: 'withdrawal', name: '起草撤诉申请书', main: true, to: to('withdrawal') }]
@@ -87,7 +94,7 @@ const RULING = {
 }
 const enterRuling = async () => {
   const body = { reference: props.reference, filing: props.reference, task: RULING.key }
-  await unwrap(bank.POST('/api/filings/done', { body }))
+  await getDataOrThrow(bank.POST('/api/filings/done', { body }))
   await asked()
 }
 /**
@@ -169,9 +176,9 @@ const papers = computed(() => {
 
       <dl v-if="data.payment" class="pair">
         <dt>诉讼费</dt>
-        <dd class="num">{{ yuan(data.payment.amount) }} 元</dd>
+        <dd class="num">{{ formatYuan(data.payment.amount) }} 元</dd>
         <dt>待缴金额</dt>
-        <dd class="num">{{ yuan(one.fee_open) }} 元</dd>
+        <dd class="num">{{ formatYuan(one.fee_open) }} 元</dd>
         <template v-if="one.fee_sent">
           <dt>付款</dt>
           <dd>{{ one.fee_sent }}</dd>
@@ -182,13 +189,15 @@ const papers = computed(() => {
         </template>
         <template v-if="one.due_on && (one.stage === 'fee' || one.fee_sent)">
           <dt>截止日期</dt>
-          <dd>{{ dayOf(today, one.due_on) }}，{{ daysLeftText(today, one.due_on) }}</dd>
+          <dd>
+            {{ formatDateWithYearIfFar(today, one.due_on) }}，{{ daysLeftText(today, one.due_on) }}
+          </dd>
         </template>
       </dl>
 
       <ul v-if="others.length" class="tasks">
         <li v-for="task in others" :key="task.filing + task.task">
-          <p>{{ withoutCode(task.words) }}</p>
+          <p>{{ stripErrorCode(task.words) }}</p>
           <el-button size="small" :disabled="isBusy" @click="finish(task)">标记已办结</el-button>
         </li>
       </ul>
@@ -237,7 +246,9 @@ const papers = computed(() => {
         <h3 class="part">流程记录</h3>
         <dl class="pair">
           <template v-for="(step, i) in data.docket" :key="i">
-            <dt class="num">{{ step.happened_on ? dayOf(today, step.happened_on) : '' }}</dt>
+            <dt class="num">
+              {{ step.happened_on ? formatDateWithYearIfFar(today, step.happened_on) : '' }}
+            </dt>
             <dd>
               {{ [step.what, step.hour, step.room].filter(Boolean).join(' ')
               }}<span v-if="step.says" class="note">&emsp;{{ step.says }}</span>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { unwrap } from '../common/client'
+import { getDataOrThrow } from '../common/client'
 import { bank } from './client'
 import { keyOfRow, type Deadline } from './deadlines/types'
 
@@ -43,7 +43,7 @@ const show = async () => {
   if (props.act === 'amend') return
   const params = { path: { id: props.reference } }
   try {
-    after.value = await unwrap(bank.GET('/api/suits/{id}/days/withdrawn', { params }))
+    after.value = await getDataOrThrow(bank.GET('/api/suits/{id}/days/withdrawn', { params }))
   } catch (e) {
     error.value = (e as Error).message
   }
@@ -63,7 +63,7 @@ const submit = async () => {
       body: file.value as unknown as string, // the types have no binary body
       bodySerializer: (body) => body,
     })
-    await unwrap(answer)
+    await getDataOrThrow(answer)
     dialog.value?.close()
     emit('done')
   } catch (e) {

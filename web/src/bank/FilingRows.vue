@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref, toRef } from 'vue'
 import StatusBadge from '../common/StatusBadge.vue'
-import { dayOf, daysLeftText, monthDay, yuan } from '../common/format'
-import { CHANGED, listStateOf } from '../common/states'
+import { formatDateWithYearIfFar, daysLeftText, monthDay, formatYuan } from '../common/format'
+import { RECORDS_CHANGED_BADGE, filingListBadge } from '../common/case-states'
 import { useVirtualScroll } from '../common/virtual-scroll'
 import type { Schemas } from './today'
 
@@ -29,7 +29,7 @@ const shown = computed(() => (isLong.value ? part.shown.value : props.rows))
 const canChoose = computed(
   () => props.omitted !== undefined && props.rows.some((c) => c.stage === 'ready'),
 )
-const stateOf = (one: Case) => (one.is_changed ? CHANGED : listStateOf(one))
+const stateOf = (one: Case) => (one.is_changed ? RECORDS_CHANGED_BADGE : filingListBadge(one))
 const tone = (one: Case) =>
   one.due_on && one.due_on <= props.today ? 'urgent' : one.due_on ? 'soon' : ''
 const due = (one: Case) =>
@@ -85,15 +85,19 @@ const due = (one: Case) =>
               {{ one.borrower }}
             </button>
           </td>
-          <td class="right num sum">{{ one.total === '0.00' ? '不明' : yuan(one.total) }}</td>
+          <td class="right num sum">{{ one.total === '0.00' ? '不明' : formatYuan(one.total) }}</td>
           <td>
             <StatusBadge :tone="stateOf(one).tone">{{ stateOf(one).word }}</StatusBadge>
           </td>
           <td class="num" :class="tone(one)">{{ due(one) }}</td>
           <td class="next soft" :title="one.says">{{ one.says }}</td>
           <td class="officer" :title="one.officer">{{ one.officer }}</td>
-          <td class="num extra">{{ one.received_on ? dayOf(today, one.received_on) : '' }}</td>
-          <td class="num extra">{{ one.review_by ? dayOf(today, one.review_by) : '' }}</td>
+          <td class="num extra">
+            {{ one.received_on ? formatDateWithYearIfFar(today, one.received_on) : '' }}
+          </td>
+          <td class="num extra">
+            {{ one.review_by ? formatDateWithYearIfFar(today, one.review_by) : '' }}
+          </td>
         </tr>
         <tr v-if="isLong" aria-hidden="true">
           <td class="spare" colspan="9"><svg width="1" :height="part.after.value" /></td>

@@ -2,14 +2,19 @@
 import { computed, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import EmptyState from '../common/EmptyState.vue'
-import StatusCells from '../common/StatusCells.vue'
-import { sentTimes } from '../common/pending-actions'
-import { daysBetween, yuan } from '../common/format'
-import { useKeys } from '../common/keyboard'
-import { may, session } from '../common/session'
-import { CASE_STATES, CHANGED, STAGES_AT_COURT, listStateOf } from '../common/states'
-import ListOutput from '../common/ListOutput.vue'
-import { describeFilter, type Column } from '../common/list-output'
+import StatusCountChart from '../common/StatusCountChart.vue'
+import { sendAttemptCount } from '../common/pending-actions'
+import { daysBetween, formatYuan } from '../common/format'
+import { useKeyboardShortcuts } from '../common/keyboard'
+import { hasPermission, session } from '../common/session'
+import {
+  CASE_STATES,
+  RECORDS_CHANGED_BADGE,
+  STAGES_AT_COURT,
+  filingListBadge,
+} from '../common/case-states'
+import ListExportButtons from '../common/ListExportButtons.vue'
+import { joinFilterLabels, type ExportColumn } from '../common/list-export'
 import FilingCase from './FilingCase.vue'
 import FilingRows from './FilingRows.vue'
 import SubmitSuits from './SubmitSuits.vue'
@@ -44,7 +49,7 @@ const stage = computed(() => text('stage') ?? null)
 const STAGES = Object.keys(CASE_STATES).flatMap((s) =>
   s === 'filed' ? ['fee_sent', s, ...STAGES_AT_COURT, 'awaiting_money'] : s,
 )
-const keyOf = (c: Case) => listStateOf(c).key
+const keyOf = (c: Case) => filingListBadge(c).key
 const cases = computed(() => board.data.value?.cases ?? [])
 const officer = computed(() => Number(text('officer')) || 0)
 const inBatch = computed(() =>
@@ -64,7 +69,7 @@ const asked = computed(() => {
 })
 const states = computed(() => ({
   ...CASE_STATES,
-  ...Object.fromEntries(cases.value.map(listStateOf).map((state) => [state.key, state])),
+  ...Object.fromEntries(cases.value.map(filingListBadge).map((state) => [state.key, state])),
 }))
 const units = computed(() => {
   const counts = new Map(STAGES.map((s) => [s, 0]))
@@ -127,7 +132,11 @@ const move = (n: number) => {
   const i = rows.value.findIndex((c) => c === at.value)
   void open(rows.value[Math.min(rows.value.length - 1, Math.max(0, i + n))])
 }
-useKeys({ j: () => move(1), k: () => move(-1), Escape: () => show({ stage: undefined }) })
+useKeyboardShortcuts({
+  j: () => move(1),
+  k: () => move(-1),
+  Escape: () => show({ stage: undefined }),
+})
 
 /** The cases that the user has excluded from the bulk submission. */
 const omitted = ref(new Set<string>())
@@ -138,13 +147,13 @@ const toggle = (reference: string) => {
   omitted.value = next
 }
 const changed = () => Promise.all([board.reload(), counts.reload()])
-watch(sentTimes, changed)
+watch(sendAttemptCount, changed)
 
-const COLUMNS: Column<Case>[] = [
+const COLUMNS: ExportColumn<Case>[] = [
   ['被告', (one) => one.borrower],
   ['案件编号', (one) => one.reference],
   ['标的额（元）', (one) => (one.total === '0.00' ? '不明' : one.total), 'money'],
-  ['状态', (one) => (one.is_changed ? CHANGED : listStateOf(one)).word],
+  ['状态', (one) => (one.is_changed ? RECORDS_CHANGED_BADGE : filingListBadge(one)).word],
   ['本行期限', (one) => one.due_on, 'date'],
   ['案号或问题', (one) => one.says],
   ['法院首次收件', (one) => one.received_on, 'date'],
@@ -159,11 +168,11 @@ const COLUMNS: Column<Case>[] = [
       <h1>{{ heading }}</h1>
       <p v-if="chosenBatch" class="soft">
         {{ chosenBatch.name || '单件提交' }}&emsp;{{ chosenBatch.courts.join('，') }}&emsp;标的额
-        <span class="num">{{ yuan(chosenBatch.total) }}</span> 元
+        <span class="num">{{ formatYuan(chosenBatch.total) }}</span> 元
       </p>
       <p v-else-if="cases.length" class="soft">
         {{ inBatch.length }} 件案件&emsp;标的额
-        <span class="num">{{ yuan(sumOf(inBatch.map((c) => c.total))) }}</span> 元
+        <span class="num">{{ formatYuan(sumOf(inBatch.map((c) => c.total))) }}</span> 元
       </p>
     </div>
     <OfficerFilter
@@ -171,13 +180,13 @@ const COLUMNS: Column<Case>[] = [
       :model-value="officer"
       @update:model-value="(id) => show({ officer: id ? String(id) : undefined, case: undefined })"
     />
-    <ListOutput
+    <ListExportButtons
       v-if="rows.length"
       name="批量立案"
       :rows="rows"
       :columns="COLUMNS"
       :filter="
-        describeFilter(
+        joinFilterLabels(
           batch,
           officer && `${rows[0]?.officer}经办`,
           stage && states[stage]?.word,
@@ -217,7 +226,7 @@ const COLUMNS: Column<Case>[] = [
       >
     </nav>
     <section v-if="inBatch.length" class="panel whole">
-      <StatusCells
+      <StatusCountChart
         :counts="units"
         :states="states"
         filter
@@ -226,7 +235,7 @@ const COLUMNS: Column<Case>[] = [
       />
       <dl v-if="fees !== '0.00'">
         <dt>待缴诉讼费</dt>
-        <dd class="num">{{ yuan(fees) }}</dd>
+        <dd class="num">{{ formatYuan(fees) }}</dd>
       </dl>
     </section>
     <p v-if="asked" class="asked">
@@ -237,7 +246,7 @@ const COLUMNS: Column<Case>[] = [
       >
     </p>
     <SubmitSuits
-      v-if="may('suit.file') && ready.length"
+      v-if="hasPermission('suit.file') && ready.length"
       :ready="ready.filter((c) => !omitted.has(c.reference)).map((c) => c.reference)"
       :name="board.data.value.new_batch"
     />
@@ -262,7 +271,7 @@ const COLUMNS: Column<Case>[] = [
         :rows="rows"
         :today="today"
         :at="at?.reference"
-        :omitted="may('suit.file') ? omitted : undefined"
+        :omitted="hasPermission('suit.file') ? omitted : undefined"
         @open="open"
         @toggle="toggle"
       />

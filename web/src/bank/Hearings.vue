@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, nextTick, ref } from 'vue'
 import EmptyState from '../common/EmptyState.vue'
-import { unwrap } from '../common/client'
-import { daysLeftText, weekday } from '../common/format'
-import { useLoad } from '../common/load'
-import { may, session } from '../common/session'
-import ListOutput from '../common/ListOutput.vue'
-import type { Column } from '../common/list-output'
+import { getDataOrThrow } from '../common/client'
+import { daysLeftText, chineseWeekday } from '../common/format'
+import { useLoad } from '../common/use-load'
+import { hasPermission, session } from '../common/session'
+import ListExportButtons from '../common/ListExportButtons.vue'
+import type { ExportColumn } from '../common/list-export'
 import { bank } from './client'
 import type { Hearing } from './progress/types'
 import OfficerFilter from './officers/OfficerFilter.vue'
@@ -17,7 +17,7 @@ import { sendAction } from './ui/send-action'
 import type { Action, Values } from './ui/types'
 
 /** Lists all upcoming hearings with their attendees, and shows where one person has a clash. */
-const { data, error, reload } = useLoad(() => unwrap(bank.GET('/api/hearings')), 60)
+const { data, error, reload } = useLoad(() => getDataOrThrow(bank.GET('/api/hearings')), 60)
 const officer = ref(0)
 const hearings = computed(
   () =>
@@ -44,7 +44,7 @@ const choose = async (one: Hearing) => {
   const params = { path: { id: one.loan }, query: { suit: one.suit } }
   said.value = choosing.value = undefined
   try {
-    const { acts = [] } = await unwrap(bank.GET('/api/suits/{id}/hearing', { params }))
+    const { acts = [] } = await getDataOrThrow(bank.GET('/api/suits/{id}/hearing', { params }))
     choosing.value = { key: keyOf(one), acts }
     await nextTick()
     if (acts[0]) await form.value?.[0]?.start(acts[0])
@@ -60,7 +60,7 @@ const attend = async (one: Hearing, act: Action, values: Values) => {
   choosing.value = undefined
 }
 
-const COLUMNS: Column<Hearing>[] = [
+const COLUMNS: ExportColumn<Hearing>[] = [
   ['日期', (one) => one.on, 'date'],
   ['时间', (one) => one.hour ?? '见传票'],
   ['法院', (one) => one.court],
@@ -79,7 +79,7 @@ const COLUMNS: Column<Hearing>[] = [
     无人到庭的，案件按撤诉处理。日历文件仅含法院和案号；改期后请重新导出。
     <template v-if="data?.hearings.length" #do>
       <OfficerFilter v-model="officer" />
-      <ListOutput
+      <ListExportButtons
         name="开庭安排"
         :rows="hearings"
         :columns="COLUMNS"
@@ -120,7 +120,7 @@ const COLUMNS: Column<Hearing>[] = [
       <tbody v-for="one in hearings" :key="keyOf(one)">
         <tr>
           <td class="nowrap">
-            {{ day(one.on) }} 周{{ weekday(one.on) }}
+            {{ day(one.on) }} 周{{ chineseWeekday(one.on) }}
             <span class="note">{{ daysLeftText(session!.today, one.on) }}</span>
           </td>
           <td class="num">
@@ -138,7 +138,7 @@ const COLUMNS: Column<Hearing>[] = [
           <td>
             <span :class="{ urgent: !one.goer }">{{ one.goer ?? '未指定' }}</span>
             <button
-              v-if="may('suit.assign')"
+              v-if="hasPermission('suit.assign')"
               type="button"
               class="link no-print"
               @click="choose(one)"

@@ -1,17 +1,19 @@
 <script setup lang="ts">
 import { computed, onUnmounted, ref, shallowRef, watch } from 'vue'
 import EmptyState from '../common/EmptyState.vue'
-import { unwrap } from '../common/client'
-import { useLoad } from '../common/load'
-import { may } from '../common/session'
+import { getDataOrThrow } from '../common/client'
+import { useLoad } from '../common/use-load'
+import { hasPermission } from '../common/session'
 import { bank } from './client'
 import Batches from './intake/Batches.vue'
 import DropArea from './intake/DropArea.vue'
 import UnmatchedRecords from './intake/UnmatchedRecords.vue'
 import { count, isUnderWay, unrecordedCount, type Batch } from './intake/labels'
 
-const { data, error, isLoading, reload } = useLoad(() => unwrap(bank.GET('/api/intake/batches')))
-const { data: known } = useLoad(() => unwrap(bank.GET('/api/intake/names')))
+const { data, error, isLoading, reload } = useLoad(() =>
+  getDataOrThrow(bank.GET('/api/intake/batches')),
+)
+const { data: known } = useLoad(() => getDataOrThrow(bank.GET('/api/intake/names')))
 /** The batches loaded after the first page. */
 const older = shallowRef<Batch[]>([])
 const hasOlder = ref(false)
@@ -26,7 +28,7 @@ const all = computed(() => {
 
 const showOlder = async () => {
   const query = { before: all.value.at(-1)?.id }
-  const more = await unwrap(bank.GET('/api/intake/batches', { params: { query } }))
+  const more = await getDataOrThrow(bank.GET('/api/intake/batches', { params: { query } }))
   older.value = [...older.value, ...more.batches]
   hasOlder.value = more.has_more
 }
@@ -57,7 +59,7 @@ onUnmounted(() => clearTimeout(timer))
   <h1 aria-live="polite">{{ heading }}</h1>
   <p class="soft context">核心系统导出的文件经逐行校验后封存、上链。校验通过的行不受错误行影响。</p>
   <DropArea :kinds="known?.names ?? []" @handed="reload" />
-  <p v-if="may('loan.find')" class="by-hand soft no-print">
+  <p v-if="hasPermission('loan.find')" class="by-hand soft no-print">
     系统未报送的还款、利率调整和通知，请在<RouterLink to="/loans">贷款与证据</RouterLink
     >中打开该笔贷款补录。
   </p>

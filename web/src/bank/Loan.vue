@@ -3,10 +3,10 @@ import { computed, nextTick, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import EmptyState from '../common/EmptyState.vue'
 import StatusBadge from '../common/StatusBadge.vue'
-import { unwrap } from '../common/client'
-import { longDate, yuan } from '../common/format'
-import { useLoad } from '../common/load'
-import { labelOfStage } from '../common/states'
+import { getDataOrThrow } from '../common/client'
+import { longDate, formatYuan } from '../common/format'
+import { useLoad } from '../common/use-load'
+import { caseStageLabel } from '../common/case-states'
 import { bank } from './client'
 import Deadlines from './deadlines/Deadlines.vue'
 import OwedToday from './loan/OwedToday.vue'
@@ -28,10 +28,10 @@ const router = useRouter()
 const back = useReturnPath()
 const queryValue = (name: string) => route.query[name]?.toString()
 const id = computed(() => String(route.params.id))
-const { data, error, reload, follow } = useLoad(() =>
-  unwrap(bank.GET('/api/loans/{id}/records', { params: { path: { id: id.value } } })),
+const { data, error, reload, startPolling } = useLoad(() =>
+  getDataOrThrow(bank.GET('/api/loans/{id}/records', { params: { path: { id: id.value } } })),
 )
-follow(2, () => !!data.value?.records.some(({ fixing }) => !fixing))
+startPolling(2, () => !!data.value?.records.some(({ fixing }) => !fixing))
 watch(id, () => route.path.startsWith('/loans/') && void reload())
 
 const links = computed((): Action[] => {
@@ -101,10 +101,10 @@ const add = async (act: Action, values: Values, files: Files) => {
         ><StatusBadge v-for="status in data.awaits_review" :key="status" tone="warn"
           >{{ status }}待复核</StatusBadge
         ><StatusBadge v-if="data.loan.progress" :tone="data.loan.progress.tone"
-          >案件{{ labelOfStage(data.loan.progress) }}</StatusBadge
+          >案件{{ caseStageLabel(data.loan.progress) }}</StatusBadge
         ></template
       >
-      <template v-if="booked">尚欠本金 {{ yuan(booked) }} 元&emsp;</template
+      <template v-if="booked">尚欠本金 {{ formatYuan(booked) }} 元&emsp;</template
       >{{ data.loan.sub_branch }}&emsp;{{ data.ends_on && `${longDate(data.ends_on)}到期` }}
       <template #do>
         <ActionButtons :acts="links">

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
 import EmptyState from '../common/EmptyState.vue'
-import { unwrap } from '../common/client'
-import { useLoad } from '../common/load'
+import { getDataOrThrow } from '../common/client'
+import { useLoad } from '../common/use-load'
 import { bank } from './client'
 import PageHeader from './ui/PageHeader.vue'
 import PersonConsents from './PersonConsents.vue'
@@ -10,7 +10,7 @@ import PersonConsents from './PersonConsents.vue'
 /** The page on which counter staff enter a loan's consents, withdrawals and requests from paper. */
 const id = String(useRoute().params.id)
 const { data, error, reload } = useLoad(() =>
-  unwrap(bank.GET('/api/loans/{id}/consents', { params: { path: { id } } })),
+  getDataOrThrow(bank.GET('/api/loans/{id}/consents', { params: { path: { id } } })),
 )
 </script>
 

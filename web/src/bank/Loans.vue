@@ -3,11 +3,11 @@ import { computed, onUnmounted, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import EmptyState from '../common/EmptyState.vue'
 import StatusBadge from '../common/StatusBadge.vue'
-import { unwrap } from '../common/client'
-import { useKeys } from '../common/keyboard'
-import { useLoad } from '../common/load'
-import ListOutput from '../common/ListOutput.vue'
-import type { Column } from '../common/list-output'
+import { getDataOrThrow } from '../common/client'
+import { useKeyboardShortcuts } from '../common/keyboard'
+import { useLoad } from '../common/use-load'
+import ListExportButtons from '../common/ListExportButtons.vue'
+import type { ExportColumn } from '../common/list-export'
 import { bank } from './client'
 import { debtBasisLabel, loanState, owedCell, principalOf } from './loan/amount-owed'
 import PageHeader from './ui/PageHeader.vue'
@@ -22,7 +22,7 @@ const currentSearch = () => (history.state as { sought?: string } | null)?.sough
 const text = ref(currentSearch())
 const cursor = ref(0)
 const ask = (text: string, rows?: 'all') =>
-  unwrap(bank.POST('/api/loans/find', { params: { query: { rows } }, body: { text } }))
+  getDataOrThrow(bank.POST('/api/loans/find', { params: { query: { rows } }, body: { text } }))
 const { data, error, reload } = useLoad(async () => {
   const asked = currentSearch()
   if (!asked) return undefined
@@ -54,7 +54,7 @@ const title = computed(() => {
   ].filter(Boolean)
   return counts.length ? `“${asked}”找到${counts.join('、')}` : `未找到“${asked}”`
 })
-useKeys({
+useKeyboardShortcuts({
   j: () => (cursor.value = Math.max(0, Math.min(loans.value.length - 1, cursor.value + 1))),
   k: () => (cursor.value = Math.max(0, cursor.value - 1)),
   Enter: () => {
@@ -63,7 +63,7 @@ useKeys({
   },
 })
 
-const COLUMNS: Column<(typeof loans.value)[number]>[] = [
+const COLUMNS: ExportColumn<(typeof loans.value)[number]>[] = [
   ['借款人', (loan) => loan.borrower],
   ['合同号', (loan) => loan.contract_no],
   ['尚欠本金（元）', (loan) => principalOf(loan)?.replace(/,/g, ''), 'money'],
@@ -72,7 +72,7 @@ const COLUMNS: Column<(typeof loans.value)[number]>[] = [
   ['支行', (loan) => loan.sub_branch],
   ['欠款说明', debtBasisLabel],
 ]
-const SUIT_COLUMNS: Column<NonNullable<typeof data.value>['suits'][number]>[] = [
+const SUIT_COLUMNS: ExportColumn<NonNullable<typeof data.value>['suits'][number]>[] = [
   ['借款人', (suit) => suit.borrower],
   ['案号', (suit) => suit.case_number],
   ['案件编号', (suit) => suit.reference],
@@ -149,7 +149,7 @@ const fetchSuits = async () => (await ask(found.value!.asked, 'all')).suits
           </tr>
         </tbody>
       </table>
-      <ListOutput
+      <ListExportButtons
         name="贷款查询结果"
         :rows="fetchLoans"
         :columns="COLUMNS"
@@ -178,7 +178,7 @@ const fetchSuits = async () => (await ask(found.value!.asked, 'all')).suits
           </tr>
         </tbody>
       </table>
-      <ListOutput
+      <ListExportButtons
         name="案件查询结果"
         :rows="fetchSuits"
         :columns="SUIT_COLUMNS"

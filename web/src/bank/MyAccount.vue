@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import EmptyState from '../common/EmptyState.vue'
-import { sendAll } from '../common/pending-actions'
-import { unwrap } from '../common/client'
-import { useLoad } from '../common/load'
+import { sendAllPendingActions } from '../common/pending-actions'
+import { getDataOrThrow } from '../common/client'
+import { useLoad } from '../common/use-load'
 import { session } from '../common/session'
 import { bank } from './client'
 import ActionButtons from './ui/ActionButtons.vue'
@@ -12,13 +12,13 @@ import { sendAction } from './ui/send-action'
 import type { Action, Values } from './ui/types'
 
 /** The account page, where bank and court staff manage their own password and sessions. */
-const { data, error, reload } = useLoad(() => unwrap(bank.GET('/api/me')))
+const { data, error, reload } = useLoad(() => getDataOrThrow(bank.GET('/api/me')))
 const hasLocalPassword = computed(() =>
   data.value?.rows.some((row) => row.acts.some((act) => act.key === 'password')),
 )
 const send = async (act: Action, values: Values) => {
   const signsOut = act.key === 'end_sessions'
-  if (signsOut && !(await sendAll())) return
+  if (signsOut && !(await sendAllPendingActions())) return
   await sendAction(act.key === 'password' ? '/api/password' : '/api/me', act, values)
   if (signsOut) location.assign('/')
   else await reload()

@@ -3,9 +3,9 @@ import { computed, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import EmptyState from '../common/EmptyState.vue'
 import StatusBadge from '../common/StatusBadge.vue'
-import { unwrap } from '../common/client'
-import { useLoad } from '../common/load'
-import { may } from '../common/session'
+import { getDataOrThrow } from '../common/client'
+import { useLoad } from '../common/use-load'
+import { hasPermission } from '../common/session'
 import { bank } from './client'
 import Letter from './notices/Letter.vue'
 import { KINDS, LINK_MOST, itemOf, printLetters, writingLink } from './notices/letters'
@@ -24,7 +24,7 @@ import type { Action, Values } from './ui/types'
 const route = useRoute()
 const router = useRouter()
 const back = useReturnPath()
-const { data, error, reload } = useLoad(() => unwrap(bank.GET('/api/notices')), 60)
+const { data, error, reload } = useLoad(() => getDataOrThrow(bank.GET('/api/notices')), 60)
 const at = ref<string>()
 
 const byDue = (a: { due?: string }, b: { due?: string }) =>
@@ -58,7 +58,9 @@ const unwritten = computed(() =>
     const loans = rights.map((one) => one.loan)
     const name = `为${loans.length > LINK_MOST ? `最紧急的 ${LINK_MOST}` : `这 ${loans.length}`} 笔起草${KINDS[kind].letter}`
     const says = `${loans.length} 笔贷款的${KINDS[kind].right}即将届满，尚未起草通知；最早届满日为`
-    const acts = may('notice.write') ? [{ key: kind, name, to: writingLink(loans, kind) }] : []
+    const acts = hasPermission('notice.write')
+      ? [{ key: kind, name, to: writingLink(loans, kind) }]
+      : []
     return rights[0] ? [{ kind, says: `${says} ${day(rights[0].due)}。`, acts }] : []
   }),
 )
@@ -69,7 +71,7 @@ const acts = computed((): Action[] => {
   const name = n < unsent.value.length ? `打印最紧急的 ${n} 份` : `打印全部 ${n} 份`
   return [
     ...(back.value ? [{ key: 'back', name: '返回上一页', to: back.value }] : []),
-    ...(n > 1 && may('notice.write') ? [{ key: 'print', name }] : []),
+    ...(n > 1 && hasPermission('notice.write') ? [{ key: 'print', name }] : []),
   ]
 })
 
@@ -86,11 +88,11 @@ const changed = async (number: string, words: string) => {
 let asked: { kind: LetterKind; party?: string } | undefined
 const write = async (loans: string[], kind: LetterKind, party?: string, reason?: string) => {
   asked = { kind, party }
-  const { write_max: most } = await unwrap(bank.GET('/api/notices'))
+  const { write_max: most } = await getDataOrThrow(bank.GET('/api/notices'))
   const letters = []
   for (let i = 0; i < loans.length; i += most) {
     const body = { loans: loans.slice(i, i + most), kind, party, reason }
-    const answer = await unwrap(bank.POST('/api/notices/write', { body }))
+    const answer = await getDataOrThrow(bank.POST('/api/notices/write', { body }))
     letters.push(...answer.letters)
     skipped.value.push(...answer.skipped)
   }

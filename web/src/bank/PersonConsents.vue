@@ -3,8 +3,8 @@ import { computed, nextTick, ref } from 'vue'
 import type { components } from '../api/bank'
 import AgreementText from '../common/AgreementText.vue'
 import StatusBadge from '../common/StatusBadge.vue'
-import { saveResponse } from '../common/client'
-import { may } from '../common/session'
+import { downloadResponseAsFile } from '../common/client'
+import { hasPermission } from '../common/session'
 import ActionButtons from './ui/ActionButtons.vue'
 import { sendAction } from './ui/send-action'
 import type { Action, Field, Files, Values } from './ui/types'
@@ -70,12 +70,14 @@ const giving = computed((): Action => ({
 
 const stepsOf = (one: Authorisation): Action[] => [
   ...(one.grants[0]?.text ? [{ key: 'read', name: '查看全文' }] : []),
-  ...(may('consent.enter') && one.current ? [{ key: 'show', name: '登记授权' }] : []),
-  ...(may('consent.enter') && one.state === 'live' ? [{ key: 'foresee', name: '登记撤回' }] : []),
+  ...(hasPermission('consent.enter') && one.current ? [{ key: 'show', name: '登记授权' }] : []),
+  ...(hasPermission('consent.enter') && one.state === 'live'
+    ? [{ key: 'foresee', name: '登记撤回' }]
+    : []),
 ]
 const requestActs = computed((): Action[] => [
-  ...(may('consent.enter') ? [ASK] : []),
-  ...(may('consent.answer') ? [{ key: 'copy', name: '下载信息副本' }] : []),
+  ...(hasPermission('consent.enter') ? [ASK] : []),
+  ...(hasPermission('consent.answer') ? [{ key: 'copy', name: '下载信息副本' }] : []),
 ])
 
 const send = (act: Action, more: object, values?: Values, files?: Files) =>
@@ -99,7 +101,8 @@ const finish = async (act: Action, values: Values, files: Files) => {
   shown.value = undefined
 }
 const request = async (act: Action, values: Values) => {
-  if (act.key === 'copy') return saveResponse(`${props.url}/copy`, undefined, '个人信息副本.pdf')
+  if (act.key === 'copy')
+    return downloadResponseAsFile(`${props.url}/copy`, undefined, '个人信息副本.pdf')
   await send(act, {}, values)
   await props.reload()
 }

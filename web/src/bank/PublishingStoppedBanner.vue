@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
-import { unwrap } from '../common/client'
-import { useLoad } from '../common/load'
+import { getDataOrThrow } from '../common/client'
+import { useLoad } from '../common/use-load'
 import { bank } from './client'
 
 /** The banner on every page while new records are not being published: cause, effect and remedy. */
 const route = useRoute()
-const { data } = useLoad(() => unwrap(bank.GET('/api/publishing')), 30)
+const { data } = useLoad(() => getDataOrThrow(bank.GET('/api/publishing')), 30)
 </script>
 
 <template>

@@ -2,11 +2,11 @@
 import { computed, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import EmptyState from '../common/EmptyState.vue'
-import ListOutput from '../common/ListOutput.vue'
-import { unwrap } from '../common/client'
+import ListExportButtons from '../common/ListExportButtons.vue'
+import { getDataOrThrow } from '../common/client'
 import { longDate, monthDay } from '../common/format'
-import type { Column } from '../common/list-output'
-import { useLoad } from '../common/load'
+import type { ExportColumn } from '../common/list-export'
+import { useLoad } from '../common/use-load'
 import { session } from '../common/session'
 import { bank } from './client'
 import PageHeader from './ui/PageHeader.vue'
@@ -52,7 +52,7 @@ const router = useRouter()
 const axis = computed(() => VIEWS.find(({ key }) => key === route.query.by)?.key ?? 'month')
 const show = (query: Values) => router.replace({ query: { ...route.query, ...query } })
 const ask = ({ from, to }: Values) =>
-  unwrap(bank.GET('/api/reports/recoveries', { params: { query: { from, to } } }))
+  getDataOrThrow(bank.GET('/api/reports/recoveries', { params: { query: { from, to } } }))
 const { data: report, error, reload } = useLoad(() => ask(route.query as Values), 60)
 watch([() => route.query.from, () => route.query.to], reload)
 
@@ -96,7 +96,7 @@ const shown = computed(() =>
     figures: withoutUnusedColumns(table.figures, report.value!.total),
   })),
 )
-const columns = computed<Column<RecoveryRow>[]>(() => [
+const columns = computed<ExportColumn<RecoveryRow>[]>(() => [
   [AXES[axis.value], (line) => line.name],
   ...tables.value.flatMap(({ figures }) => figures.map(columnOf)),
 ])
@@ -110,7 +110,7 @@ const columns = computed<Column<RecoveryRow>[]>(() => [
     </template>
     <template #do>
       <PeriodForm :period="report" :check="ask" />
-      <ListOutput
+      <ListExportButtons
         v-if="report?.[axis].length"
         :name="axis === 'stage' ? '在办案件统计' : '清收报表'"
         :rows="linesOf(report, axis)"

@@ -2,11 +2,11 @@
 import { computed, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import EmptyState from '../common/EmptyState.vue'
-import { isPending, sentTimes } from '../common/pending-actions'
-import { unwrap } from '../common/client'
-import { daysBetween, yuan, yuanOrUnknown } from '../common/format'
-import { useLoad } from '../common/load'
-import { may, session } from '../common/session'
+import { hasPendingAction, sendAttemptCount } from '../common/pending-actions'
+import { getDataOrThrow } from '../common/client'
+import { daysBetween, formatYuan, formatYuanOrUnknown } from '../common/format'
+import { useLoad } from '../common/use-load'
+import { hasPermission, session } from '../common/session'
 import { bank } from './client'
 import type { Waiver } from './deadlines/types'
 import { usePolled } from './polling'
@@ -32,9 +32,9 @@ const router = useRouter()
 const today = useToday()
 const queue = usePolled('/api/reviews', () => bank.GET('/api/reviews'))
 const fetchMotions = (rows?: 'all') =>
-  unwrap(bank.GET('/api/motions', { params: { query: { state: 'review', rows } } }))
+  getDataOrThrow(bank.GET('/api/motions', { params: { query: { state: 'review', rows } } }))
 const moved = useLoad(() => fetchMotions(), 60)
-watch(sentTimes, () => Promise.all([queue.reload(), moved.reload(), today.reload()]))
+watch(sendAttemptCount, () => Promise.all([queue.reload(), moved.reload(), today.reload()]))
 
 /** A deadline further ahead than this is not shown. The row shows the amount instead. */
 const NEAR_DAYS = 30
@@ -45,7 +45,7 @@ const itemOf = (draft: Waiting) => ({
   title: draft.borrower ?? draft.reference,
   due:
     draft.due && daysBetween(session.value!.today, draft.due) <= NEAR_DAYS ? draft.due : undefined,
-  when: `起诉金额 ${yuanOrUnknown(draft.total)}`,
+  when: `起诉金额 ${formatYuanOrUnknown(draft.total)}`,
   state: draft.marks.length ? kindOf(draft) : undefined,
   says: badgesOf(draft),
   draft,
@@ -58,10 +58,10 @@ const [CLOSE, USUAL] = ['重点复核', '与模板一致']
 const close = computed(() => groupOf(CLOSE, queue.data.value?.close))
 const usual = computed(() => groupOf(USUAL, queue.data.value?.usual))
 const fetchWaivers = (rows?: 'all') =>
-  unwrap(bank.GET('/api/waivers', { params: { query: { rows } } }))
+  getDataOrThrow(bank.GET('/api/waivers', { params: { query: { rows } } }))
 const asked = useLoad(() => fetchWaivers(), 60)
 const waiversOf = (list: Waiver[] = []) =>
-  (may('suit.confirm') ? list : []).map((waiver) => ({
+  (hasPermission('suit.confirm') ? list : []).map((waiver) => ({
     key: waiver.entry.record,
     title: waiver.borrower,
     due: waiver.row?.last,
@@ -75,7 +75,7 @@ const motionsOf = (list: Motion[] = []) =>
       key: motion.reference,
       number: motion.reference,
       title: motion.borrower,
-      when: motion.amount && `申请金额 ${yuan(motion.amount)} 元`,
+      when: motion.amount && `申请金额 ${formatYuan(motion.amount)} 元`,
       amount: motion.amount,
       state: motion.title,
       motion,
@@ -104,7 +104,9 @@ const groupsOf = (
 }
 const groups = computed(() => groupsOf(queue.data.value, moved.data.value, asked.data.value))
 const fetchAll = async () => {
-  const drafts = await unwrap(bank.GET('/api/reviews', { params: { query: { rows: 'all' } } }))
+  const drafts = await getDataOrThrow(
+    bank.GET('/api/reviews', { params: { query: { rows: 'all' } } }),
+  )
   return groupsOf(drafts, await fetchMotions('all'), await fetchWaivers('all'))
 }
 const items = computed(() => groups.value.flatMap((group) => group.items))
@@ -125,10 +127,9 @@ const findDraft = async (reference: unknown) => {
   notThere.value = ''
   if (!items.value.some((item) => item.key === reference)) {
     isSeeking.value = true
-    await unwrap(bank.GET('/api/reviews/{reference}', { params: { path: { reference } } })).then(
-      queue.reload,
-      (refused: Error) => (notThere.value = `${reference}：${refused.message}`),
-    )
+    await getDataOrThrow(
+      bank.GET('/api/reviews/{reference}', { params: { path: { reference } } }),
+    ).then(queue.reload, (refused: Error) => (notThere.value = `${reference}：${refused.message}`))
     isSeeking.value = false
   }
   at.value = reference
@@ -162,7 +163,9 @@ const TOGETHER_MAX = 200
 const batch = computed(() => usual.value.items.slice(0, TOGETHER_MAX).map((item) => item.draft))
 const notYet = computed(() => {
   if (close.value.n) return `请先完成 ${close.value.n} 件重点复核`
-  return queue.data.value?.close.n || isPending(TOGETHER) ? '上一操作发出后即可办理' : undefined
+  return queue.data.value?.close.n || hasPendingAction(TOGETHER)
+    ? '上一操作发出后即可办理'
+    : undefined
 })
 /** The bulk approval. Its key lists its drafts, so the open form closes if a new draft arrives. */
 const together = computed<Action>(() => ({
@@ -180,7 +183,7 @@ const approveAll = () => {
 }
 
 const title = computed(() => {
-  if (!queue.data.value || !may('suit.review')) return '复核'
+  if (!queue.data.value || !hasPermission('suit.review')) return '复核'
   return waiting.value ? `${waiting.value} 件待复核` : '暂无待复核的起诉材料'
 })
 /** The number of pending decisions, such as repayment plans, that are made on other pages. */
@@ -281,7 +284,7 @@ const confirming = computed(() =>
   </Worklist>
   <section v-else-if="queue.data.value" class="panel">
     <EmptyState
-      v-if="!may('suit.review')"
+      v-if="!hasPermission('suit.review')"
       kind="empty"
       title="复核由复核人办理"
       says="本人起草的案件，可在“诉讼案件”中查看进度。"

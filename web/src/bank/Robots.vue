@@ -2,9 +2,9 @@
 import { computed, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import EmptyState from '../common/EmptyState.vue'
-import { unwrap } from '../common/client'
-import { useLoad } from '../common/load'
-import { may } from '../common/session'
+import { getDataOrThrow } from '../common/client'
+import { useLoad } from '../common/use-load'
+import { hasPermission } from '../common/session'
 import { bank } from './client'
 import AnswerQuestion from './robots/AnswerQuestion.vue'
 import StartCollection from './robots/StartCollection.vue'
@@ -15,7 +15,7 @@ import NeedsAttention from './robots/NeedsAttention.vue'
 import { hours, stopTasks, type RoundState } from './robots/labels'
 
 /** The robots' dashboard: what needs a person, the robots' screens, and all their tasks. */
-const { data: robots, error, reload } = useLoad(() => unwrap(bank.GET('/api/robots')), 3)
+const { data: robots, error, reload } = useLoad(() => getDataOrThrow(bank.GET('/api/robots')), 3)
 const route = useRoute()
 const router = useRouter()
 
@@ -65,7 +65,7 @@ const stopAll = async () => {
     </div>
     <div class="acts no-print">
       <el-button v-if="robots?.open" @click="stopping?.showModal()">全部停止</el-button>
-      <el-button v-if="may('robot.collect')" type="primary" @click="asks = true"
+      <el-button v-if="hasPermission('robot.collect')" type="primary" @click="asks = true"
         >发起机器人采集</el-button
       >
     </div>

@@ -3,11 +3,11 @@ import { computed, ref } from 'vue'
 import { useRoute } from 'vue-router'
 import EmptyState from '../common/EmptyState.vue'
 import StatusBadge from '../common/StatusBadge.vue'
-import { isPending } from '../common/pending-actions'
-import { unwrap } from '../common/client'
-import { may } from '../common/session'
-import ListOutput from '../common/ListOutput.vue'
-import type { Column } from '../common/list-output'
+import { hasPendingAction } from '../common/pending-actions'
+import { getDataOrThrow } from '../common/client'
+import { hasPermission } from '../common/session'
+import ListExportButtons from '../common/ListExportButtons.vue'
+import type { ExportColumn } from '../common/list-export'
 import { bank } from './client'
 import { queueSubmission } from './pending-submission'
 import MotionsToSeal from './motions/MotionsToSeal.vue'
@@ -107,7 +107,7 @@ const upload = async (file: File[]) => {
 const unfiledSuits = (list: SealedSuit[]) => list.filter((suit) => !suit.is_filed)
 const submit = async (list: SealedSuit[]) => {
   const references = unfiledSuits(list).map((suit) => suit.reference)
-  const batch = (await unwrap(bank.GET('/api/filings'))).new_batch
+  const batch = (await getDataOrThrow(bank.GET('/api/filings'))).new_batch
   queueSubmission(
     { references, batch },
     {
@@ -119,7 +119,7 @@ const submit = async (list: SealedSuit[]) => {
 }
 const fileActs = computed<Action[]>(() => {
   const n = unfiledSuits(good.value).length
-  const isOffered = n > 0 && may('suit.file') && !isPending(PAGE) && !reading.value
+  const isOffered = n > 0 && hasPermission('suit.file') && !hasPendingAction(PAGE) && !reading.value
   return isOffered ? [{ key: 'file', name: `提交已盖章的 ${n} 件`, main: true }] : []
 })
 
@@ -161,7 +161,7 @@ const sealAll = async (act: Action) => {
   if (whys.length) throw new Error(`${whys.length} 件盖章失败。${whys[0]}`)
 }
 
-const COLUMNS: Column<(typeof suits.value)[number]>[] = [
+const COLUMNS: ExportColumn<(typeof suits.value)[number]>[] = [
   ['被告', (suit) => suit.borrower],
   ['案件编号', (suit) => suit.reference],
   [
@@ -177,7 +177,8 @@ const COLUMNS: Column<(typeof suits.value)[number]>[] = [
 ]
 const fetchAll = async () => {
   if (!data.value?.more) return suits.value
-  return (await unwrap(bank.GET('/api/seals', { params: { query: { rows: 'all' } } }))).suits
+  return (await getDataOrThrow(bank.GET('/api/seals', { params: { query: { rows: 'all' } } })))
+    .suits
 }
 </script>
 
@@ -210,7 +211,7 @@ const fetchAll = async () => {
   </section>
 
   <template v-if="data && suits.length">
-    <template v-if="open.length && may('suit.seal')">
+    <template v-if="open.length && hasPermission('suit.seal')">
       <ViewTabs v-model="way" :views="WAYS" label="盖章方式" />
       <section class="panel steps no-print">
         <template v-if="way === 'electronic'">
@@ -296,7 +297,13 @@ const fetchAll = async () => {
           </tr>
         </tbody>
       </table>
-      <ListOutput name="盖章清单" :rows="fetchAll" :columns="COLUMNS" class="in-panel" small />
+      <ListExportButtons
+        name="盖章清单"
+        :rows="fetchAll"
+        :columns="COLUMNS"
+        class="in-panel"
+        small
+      />
     </section>
   </template>
 </template>

@@ -4,8 +4,8 @@ import { useRoute, useRouter } from 'vue-router'
 import type { components } from '../api/bank'
 import EmptyState from '../common/EmptyState.vue'
 import StatusBadge from '../common/StatusBadge.vue'
-import { unwrap } from '../common/client'
-import { useLoad } from '../common/load'
+import { getDataOrThrow } from '../common/client'
+import { useLoad } from '../common/use-load'
 import { bank } from './client'
 import ActionButtons from './ui/ActionButtons.vue'
 import ManualEdit from './ui/ManualEdit.vue'
@@ -27,7 +27,7 @@ const router = useRouter()
 const back = useReturnPath()
 const [loan, field, formAsked] = ['loan', 'field', 'form'].map((n) => route.query[n]?.toString())
 const { data, error, reload } = useLoad(() =>
-  unwrap(bank.GET('/api/settings', { params: { query: { loan } } })),
+  getDataOrThrow(bank.GET('/api/settings', { params: { query: { loan } } })),
 )
 
 const keyOf = (place: Place) => JSON.stringify(place.for)

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
-import { isPending } from '../common/pending-actions'
+import { hasPendingAction } from '../common/pending-actions'
 import { queueSubmission } from './pending-submission'
 import UnsealedWarning from './seals/UnsealedWarning.vue'
 
@@ -33,7 +33,10 @@ const submit = () => {
     <el-input id="batch-name" v-model="name" maxlength="20" />
     <span class="soft">材料已复核，提交后法院将出具回执。</span>
     <UnsealedWarning :references="ready" />
-    <el-button type="primary" native-type="submit" :disabled="!ready.length || isPending(PAGE)"
+    <el-button
+      type="primary"
+      native-type="submit"
+      :disabled="!ready.length || hasPendingAction(PAGE)"
       >向法院提交 {{ ready.length }} 件</el-button
     >
   </form>

@@ -3,12 +3,12 @@ import { computed, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import EmptyState from '../common/EmptyState.vue'
 import StatusBadge from '../common/StatusBadge.vue'
-import { sentTimes } from '../common/pending-actions'
-import { unwrap } from '../common/client'
-import { numberKeys, useKeys } from '../common/keyboard'
-import { useLoad } from '../common/load'
-import { may } from '../common/session'
-import { isOver, stateOf } from '../common/states'
+import { sendAttemptCount } from '../common/pending-actions'
+import { getDataOrThrow } from '../common/client'
+import { digitShortcuts, useKeyboardShortcuts } from '../common/keyboard'
+import { useLoad } from '../common/use-load'
+import { hasPermission } from '../common/session'
+import { isFilingFinished, suitStateBadge } from '../common/case-states'
 import { bank } from './client'
 import CaseProgress from './progress/CaseProgress.vue'
 import Deadlines from './deadlines/Deadlines.vue'
@@ -45,28 +45,28 @@ const {
   data: page,
   error,
   reload,
-  follow,
-} = useLoad(() => unwrap(bank.GET('/api/suits/{id}', { params: params.value })))
+  startPolling,
+} = useLoad(() => getDataOrThrow(bank.GET('/api/suits/{id}', { params: params.value })))
 const {
   data: papers,
   error: noPapers,
   reload: reloadPapers,
-} = useLoad(() => unwrap(bank.GET('/api/suits/{id}/papers', { params: params.value })))
+} = useLoad(() => getDataOrThrow(bank.GET('/api/suits/{id}/papers', { params: params.value })))
 const {
   data: facts,
   error: noFacts,
   reload: reloadFacts,
-} = useLoad(() => unwrap(bank.GET('/api/suits/{id}/facts', { params: params.value })))
+} = useLoad(() => getDataOrThrow(bank.GET('/api/suits/{id}/facts', { params: params.value })))
 const reloadAll = async () => {
   await Promise.all([reload(), reloadPapers(), reloadFacts()])
 }
 const isUnsigned = computed(() => !!page.value?.now?.is_unsigned)
 const isDrafting = computed(() => !!page.value && awaitsCosigning(page.value.id))
-follow(1, () => isUnsigned.value, reloadAll)
-follow(2, () => page.value?.filed?.stage === 'sending')
+startPolling(1, () => isUnsigned.value, reloadAll)
+startPolling(2, () => page.value?.filed?.stage === 'sending')
 watch(isDrafting, (now) => now || reloadAll())
 watch(params, (now, before) => now.path.id !== before.path.id && reloadAll())
-watch(sentTimes, reloadAll)
+watch(sendAttemptCount, reloadAll)
 
 /** Reloads after an action. A first draft gets its own reference, so the URL changes to it. */
 const done = (reference?: string) =>
@@ -88,7 +88,12 @@ const staysAtCourt = computed(() =>
  * The link to the motion that informs the court of this tab's edits, once the suit is registered.
  */
 const telling = computed(() => {
-  if (!isRegistered.value || isOver(page.value?.filed?.stage) || !may('suit.draft')) return []
+  if (
+    !isRegistered.value ||
+    isFilingFinished(page.value?.filed?.stage) ||
+    !hasPermission('suit.draft')
+  )
+    return []
   const [kind, name] =
     view.value === 'evidence'
       ? ['evidence', '起草补充证据清单']
@@ -126,7 +131,7 @@ const go = (key?: string) => {
   isChosenHere = key !== asked.value
   void router.replace({ query: { view: key } })
 }
-useKeys(numberKeys((place) => go(views.value[place]?.key)))
+useKeyboardShortcuts(digitShortcuts((place) => go(views.value[place]?.key)))
 
 /** A link to a tab scrolls to the tabs, because the deadlines above them may fill the window. */
 const days = ref<InstanceType<typeof Deadlines>>()
@@ -145,7 +150,7 @@ const state = computed(() => {
   const suit = page.value
   if (!suit) return undefined
   const own = { word: suit.label, tone: STATES[suit.state] }
-  return stateOf({ ...suit, is_changed: !!suit.changes }) ?? own
+  return suitStateBadge({ ...suit, is_changed: !!suit.changes }) ?? own
 })
 /** The message shown after the suit was reassigned to another officer on this page. */
 const handed = ref('')
@@ -177,7 +182,7 @@ const showReassigned = async (says: string) => {
         <span v-if="page.contract_no" class="num">合同 {{ page.contract_no }}</span>
         <span v-if="page.officer">经办 {{ page.officer }}</span>
         <ReassignCases
-          v-if="page.officer && may('suit.assign')"
+          v-if="page.officer && hasPermission('suit.assign')"
           :suits="[page.reference]"
           link
           @done="showReassigned"

@@ -3,15 +3,15 @@ import { computed, reactive, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import EmptyState from '../common/EmptyState.vue'
 import StatusBadge from '../common/StatusBadge.vue'
-import { unwrap } from '../common/client'
-import { dayOf, daysBetween, daysLeftText, yuan } from '../common/format'
-import { useKeys } from '../common/keyboard'
-import { useLoad } from '../common/load'
+import { getDataOrThrow } from '../common/client'
+import { formatDateWithYearIfFar, daysBetween, daysLeftText, formatYuan } from '../common/format'
+import { useKeyboardShortcuts } from '../common/keyboard'
+import { useLoad } from '../common/use-load'
 import { isPrinting } from '../common/print'
-import { may, session } from '../common/session'
+import { hasPermission, session } from '../common/session'
 import { useVirtualScroll } from '../common/virtual-scroll'
-import ListOutput from '../common/ListOutput.vue'
-import { describeFilter, type Column } from '../common/list-output'
+import ListExportButtons from '../common/ListExportButtons.vue'
+import { joinFilterLabels, type ExportColumn } from '../common/list-export'
 import { bank } from './client'
 import ReassignBar from './officers/ReassignBar.vue'
 import { useSuitSelection } from './officers/selection'
@@ -36,10 +36,10 @@ const SOON_DAYS = 7
 
 const router = useRouter()
 const today = computed(() => session.value!.today)
-const mayDraft = computed(() => may('suit.draft'))
-const mayHand = computed(() => may('suit.assign'))
+const mayDraft = computed(() => hasPermission('suit.draft'))
+const mayHand = computed(() => hasPermission('suit.assign'))
 const hasTicks = computed(() => (mayDraft.value || mayHand.value) && !isPrinting.value)
-const { data, error, reload } = useLoad(() => unwrap(bank.GET('/api/suits')), 300)
+const { data, error, reload } = useLoad(() => getDataOrThrow(bank.GET('/api/suits')), 300)
 
 const filter = useFilter()
 const all = computed(() => [
@@ -148,7 +148,7 @@ const lacking = computed(() => found.value.filter((row) => row.loan && row.reaso
 const collect = async (rows: { contractNo: string }[]) => {
   if (await robots.collect(rows.map((row) => row.contractNo))) chosen.value = new Map()
 }
-useKeys({
+useKeyboardShortcuts({
   j: () => move(1),
   k: () => move(-1),
   x: () => toggle(found.value[cursor.value]),
@@ -160,7 +160,7 @@ const title = computed(() =>
   data.value?.counts.ready ? `${data.value.counts.ready} 笔逾期贷款可起诉` : '诉讼案件',
 )
 
-const COLUMNS: Column<Row>[] = [
+const COLUMNS: ExportColumn<Row>[] = [
   ['借款人', (row) => row.borrower],
   ['合同号', (row) => row.contractNo],
   ['欠款（元）', (row) => row.total, 'money'],
@@ -175,7 +175,7 @@ const COLUMNS: Column<Row>[] = [
 ]
 const conditions = computed(() => {
   const { view, stage, text, branch, within, officer } = filter.value
-  return describeFilter(
+  return joinFilterLabels(
     VIEWS.find(({ key }) => key === view)?.name,
     stage && '按阶段筛选',
     branch,
@@ -192,13 +192,13 @@ const conditions = computed(() => {
     <h1>{{ title }}</h1>
     <p class="soft context">逾期贷款每日自动筛查，按期限届满先后排序。</p>
     <el-button
-      v-if="may('robot.collect') && lacking.length"
+      v-if="hasPermission('robot.collect') && lacking.length"
       class="no-print"
       :loading="robots.isSending.value"
       @click="collect(lacking)"
       >采集缺失信息（{{ lacking.length }} 件）</el-button
     >
-    <ListOutput
+    <ListExportButtons
       v-if="found.length"
       name="诉讼案件"
       :rows="found"
@@ -299,7 +299,7 @@ const conditions = computed(() => {
             <td v-if="has.no" class="num soft" :title="row.contractNo">{{ row.contractNo }}</td>
             <td class="right num sum">
               <span v-if="row.totalLabel" class="note">{{ row.totalLabel }}&ensp;</span
-              >{{ row.total ? yuan(row.total) : '' }}
+              >{{ row.total ? formatYuan(row.total) : '' }}
             </td>
             <td v-if="has.days" class="right num">
               {{ row.since ? `${daysBetween(row.since, today)} 天` : '' }}
@@ -324,7 +324,7 @@ const conditions = computed(() => {
             <td v-if="has.officer" :title="row.suit?.officer">{{ row.suit?.officer }}</td>
             <td v-if="has.end" class="end">
               <template v-if="row.expiry">
-                <span class="num">{{ dayOf(today, row.expiry.on) }}</span>
+                <span class="num">{{ formatDateWithYearIfFar(today, row.expiry.on) }}</span>
                 <span
                   :class="daysBetween(today, row.expiry.on) <= SOON_DAYS ? 'urgent' : 'soft'"
                   :title="row.expiry.guarantor"

@@ -2,11 +2,11 @@
 import { computed, nextTick, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import EmptyState from '../common/EmptyState.vue'
-import { unwrap } from '../common/client'
-import { dayOf, daysBetween, monthDay, weekday } from '../common/format'
-import { useKeys } from '../common/keyboard'
-import ListOutput from '../common/ListOutput.vue'
-import { describeFilter, type Column } from '../common/list-output'
+import { getDataOrThrow } from '../common/client'
+import { formatDateWithYearIfFar, daysBetween, monthDay, chineseWeekday } from '../common/format'
+import { useKeyboardShortcuts } from '../common/keyboard'
+import ListExportButtons from '../common/ListExportButtons.vue'
+import { joinFilterLabels, type ExportColumn } from '../common/list-export'
 import { bank } from './client'
 import TodoRow from './todos/TodoRow.vue'
 import TwoWeekCalendar from './todos/TwoWeekCalendar.vue'
@@ -70,8 +70,8 @@ const context = computed(() => {
   // A distant next deadline is known only for fees, supplements and hearings, so the text names
   // these three kinds.
   const of = next && daysBetween(now, next.date) > LISTED_DAYS ? '缴费、补正、开庭的' : ''
-  const coming = isNextTold ? `${of}下一期限为 ${dayOf(now, next.date)}。` : ''
-  return `${monthDay(now)}，星期${weekday(now)}。${changed}${coming}`
+  const coming = isNextTold ? `${of}下一期限为 ${formatDateWithYearIfFar(now, next.date)}。` : ''
+  return `${monthDay(now)}，星期${chineseWeekday(now)}。${changed}${coming}`
 })
 
 const handing = ref('')
@@ -99,7 +99,7 @@ const move = async (by: number) => {
   // Focus the row, so that Enter acts on it and not on the button that was pressed last.
   document.querySelector<HTMLElement>('.duty.cursor')?.focus()
 }
-useKeys({
+useKeyboardShortcuts({
   j: () => move(1),
   k: () => move(-1),
   m: () => showAssignee(whose.value === 'mine'),
@@ -115,7 +115,7 @@ useKeys({
 })
 const shared = computed(() => ({ whose: whose.value, cursor: cursor.value }) as const)
 
-const COLUMNS: Column<Partial<Todo>>[] = [
+const COLUMNS: ExportColumn<Partial<Todo>>[] = [
   ['截止日期', (duty) => duty.on, 'date'],
   ['事项', (duty) => duty.kind],
   ['当事人', (duty) => duty.who],
@@ -128,7 +128,7 @@ const COLUMNS: Column<Partial<Todo>>[] = [
 /** Fetches one row for each loan, including the groups that the screen folds or truncates. */
 const fetchAll = async (): Promise<Partial<Todo>[]> => {
   const whole = { ...query.value, open: 'all', rows: LISTED_MAX, loans: LISTED_MAX }
-  const { duties = [] } = await unwrap(bank.GET('/api/today', { params: { query: whole } }))
+  const { duties = [] } = await getDataOrThrow(bank.GET('/api/today', { params: { query: whole } }))
   return [
     ...work.value.map(({ on, what, key }) => ({ on, kind: what, says: key })),
     ...duties.flatMap((duty) => (duty.loans?.length ? duty.loans : [duty])),
@@ -149,13 +149,13 @@ const fetchAll = async (): Promise<Partial<Todo>[]> => {
       >
         转办我的待办
       </button>
-      <ListOutput
+      <ListExportButtons
         v-if="groups.length || work.length"
         name="待办事项"
         :rows="fetchAll"
         :columns="COLUMNS"
         :filter="
-          describeFilter(whose === 'mine' ? '本人' : '全部', day, today?.unseen && '尚不完整')
+          joinFilterLabels(whose === 'mine' ? '本人' : '全部', day, today?.unseen && '尚不完整')
         "
       />
       <div class="whose" role="group" aria-label="待办范围">

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import EmptyState from '../common/EmptyState.vue'
-import { may } from '../common/session'
+import { hasPermission } from '../common/session'
 import { business, reloadBusiness } from './business-status'
 import WorklistDeadlines from './todos/WorklistDeadlines.vue'
 import PageHeader from './ui/PageHeader.vue'
@@ -13,7 +13,7 @@ void reloadBusiness()
 </script>
 
 <template>
-  <Today v-if="may('suit.list') || !may('process.read')" />
+  <Today v-if="hasPermission('suit.list') || !hasPermission('process.read')" />
   <template v-else>
     <PageHeader title="待办事项" />
     <WorklistDeadlines v-if="work.length" :items="work" />

@@ -2,8 +2,8 @@
 import { computed, ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import EmptyState from '../common/EmptyState.vue'
-import { unwrap } from '../common/client'
-import { useLoad } from '../common/load'
+import { getDataOrThrow } from '../common/client'
+import { useLoad } from '../common/use-load'
 import { bank } from './client'
 import ActionButtons from './ui/ActionButtons.vue'
 import PageHeader from './ui/PageHeader.vue'
@@ -27,7 +27,7 @@ const props = defineProps<{
     | `/api/${'grievances' | 'compensations' | 'incidents' | 'exit'}`
   name: string
 }>()
-const { data, error, reload } = useLoad(() => unwrap(bank.GET(props.source)))
+const { data, error, reload } = useLoad(() => getDataOrThrow(bank.GET(props.source)))
 const emit = defineEmits<{ answer: [answer: unknown] }>()
 const frame = useToday()
 const chosen = ref(useRoute().query.item?.toString())

@@ -1,5 +1,5 @@
 import type { paths } from '../api/bank'
-import { makeClient } from '../common/client'
+import { createApiClient } from '../common/client'
 
 /** The API client of the bank's staff UI. */
-export const bank = makeClient<paths>()
+export const bank = createApiClient<paths>()

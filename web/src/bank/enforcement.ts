@@ -1,7 +1,7 @@
 import type { components } from '../api/bank'
 import { daysBetween } from '../common/format'
-import type { Column } from '../common/list-output'
-import { labelOfStage } from '../common/states'
+import type { ExportColumn } from '../common/list-export'
+import { caseStageLabel } from '../common/case-states'
 import { sumOf } from './suits/rows'
 
 export type EnforcementRow = components['schemas']['EnforcementRow']
@@ -58,7 +58,7 @@ export const matchesSearch = ({ suit, enforcement }: EnforcementRow, words: stri
     ...enforcement.measures.filter((one) => !one.has_ended).map(describeMeasure),
   ].some((text) => normalise(text).includes(normalise(words)))
 
-export const COLUMNS: Column<EnforcementRow>[] = [
+export const COLUMNS: ExportColumn<EnforcementRow>[] = [
   ['借款人', (row) => row.suit.borrower],
   ['合同编号', (row) => row.suit.contract_no],
   ['支行', (row) => row.suit.sub_branch],
@@ -66,7 +66,7 @@ export const COLUMNS: Column<EnforcementRow>[] = [
   ['法院', (row) => row.suit.court],
   ['诉讼案号', (row) => row.suit.case_number],
   ['执行案号', (row) => row.enforcement.number],
-  ['阶段', (row) => labelOfStage(row.progress)],
+  ['阶段', (row) => caseStageLabel(row.progress)],
   ['申请或立案日', (row) => row.enforcement.since, 'date'],
   ['当前欠款（元）', (row) => row.enforcement.owed.total, 'money'],
   ['已收回（元）', (row) => row.enforcement.recovered, 'money'],

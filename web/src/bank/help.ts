@@ -1,5 +1,5 @@
 import type { RouteLocationNormalizedLoaded as Route } from 'vue-router'
-import { may } from '../common/session'
+import { hasPermission } from '../common/session'
 
 /** Maps paths to chapters of the manuals. The first matching pattern wins. */
 const CHAPTERS: [RegExp, string][] = [
@@ -40,7 +40,8 @@ const CHAPTERS: [RegExp, string][] = [
 
 /** The chapter of the manuals for this page and the person who is signed in. */
 export const helpFor = ({ path, query }: Route): string => {
-  if (path.startsWith('/settings') && may('suit.review')) return 'reviewer.html#修改诉讼设置'
+  if (path.startsWith('/settings') && hasPermission('suit.review'))
+    return 'reviewer.html#修改诉讼设置'
   if (path.startsWith('/suits/')) {
     if (query.enter === 'judgment') return 'judgments.html#登记判项'
     if (query.motion) return 'officer.html#向法院提出申请'

@@ -3,7 +3,7 @@ import { createApp } from 'vue'
 import { createRouter, createWebHistory } from 'vue-router'
 import '../common/tokens.css'
 import './ui/parts.css'
-import { signedIn, type Session } from '../common/session'
+import { completeSignIn, type Session } from '../common/session'
 import App from './App.vue'
 import { bank } from './client'
 import { routes } from './routes'
@@ -14,6 +14,6 @@ const router = createRouter({
   scrollBehavior: (_to, _from, saved) => saved ?? { top: 0 },
 })
 // A user without a session gets the sign-in here, and this request waits for it.
-void bank.GET('/api/session').then(({ data }) => data && signedIn(data as Session))
+void bank.GET('/api/session').then(({ data }) => data && completeSignIn(data as Session))
 // The sign-in needs <dialog>. An older browser keeps the page's fallback message instead.
 if ('HTMLDialogElement' in window) createApp(App).use(router).mount('#app')

@@ -1,4 +1,4 @@
-import { may, session } from '../common/session'
+import { hasPermission, session } from '../common/session'
 import { routes } from './routes'
 
 /** All menu entries. An entry is shown only to users who have the permission in `act`. */
@@ -88,7 +88,7 @@ const MENUS: Record<string, EntryName[][]> = {
 }
 
 const isOffered = (key: EntryName) =>
-  may(ENTRIES[key].act) && routes.some(({ path }) => path === ENTRIES[key].to)
+  hasPermission(ENTRIES[key].act) && routes.some(({ path }) => path === ENTRIES[key].to)
 const sectionAt = (path: string) =>
   SECTIONS.find(({ tabs }) => tabs.some((key) => ENTRIES[key].to === path))
 
@@ -99,7 +99,13 @@ export const menu = () =>
   (MENUS[session.value?.role ?? ''] ?? []).flatMap((group, place) =>
     group.filter(isOffered).map((key, i) => {
       const { to, name } = ENTRIES[key]
-      const also = tabsAt(to).map((tab) => tab.to)
-      return { key, to, name: sectionAt(to)?.name ?? name, also, gap: place > 0 && i === 0 }
+      const relatedPaths = tabsAt(to).map((tab) => tab.to)
+      return {
+        key,
+        to,
+        name: sectionAt(to)?.name ?? name,
+        relatedPaths,
+        startsGroup: place > 0 && i === 0,
+      }
     }),
   )

@@ -1,4 +1,4 @@
-import { queueAction, isPending, type Action } from '../common/pending-actions'
+import { queueAction, hasPendingAction, type UndoableRequest } from '../common/pending-actions'
 import type { Schemas } from './today'
 
 /**
@@ -6,9 +6,9 @@ import type { Schemas } from './today'
  */
 export const queueSubmission = (
   body: Schemas['HandIn'],
-  about: Pick<Action, 'name' | 'page' | 'before'>,
+  about: Pick<UndoableRequest, 'name' | 'page' | 'before'>,
 ): void => {
-  if (isPending(about.page) || !body.references.length) return
+  if (hasPendingAction(about.page) || !body.references.length) return
   queueAction({
     ...about,
     says: '提交法院',

@@ -1,5 +1,5 @@
-import { CURRENT_CAPTIONS, unwrap } from '../common/client'
-import { useLoad, type LoadingState } from '../common/load'
+import { CURRENT_CAPTIONS, getDataOrThrow } from '../common/client'
+import { useLoad, type LoadingState } from '../common/use-load'
 
 const EVERY_S = 5
 const AFTER_ERROR_S = 30
@@ -20,7 +20,7 @@ export const usePolled = <T extends object>(
   }
   const loaded = useLoad(async () => {
     const call = ask()
-    return marked(await unwrap(call), (await call).response)
+    return marked(await getDataOrThrow(call), (await call).response)
   })
 
   const askNews = async (shown: T, mark: string) => {
@@ -40,7 +40,7 @@ export const usePolled = <T extends object>(
     const mark = shown && marks.get(shown)
     if (mark) await askNews(shown, mark).catch(loaded.reload)
   }
-  loaded.follow(EVERY_S, () => !loaded.error.value, keepUp)
-  loaded.follow(AFTER_ERROR_S, () => !!loaded.error.value)
+  loaded.startPolling(EVERY_S, () => !loaded.error.value, keepUp)
+  loaded.startPolling(AFTER_ERROR_S, () => !!loaded.error.value)
   return loaded
 }

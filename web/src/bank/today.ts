@@ -1,7 +1,7 @@
 import { inject, provide, watch, type InjectionKey } from 'vue'
 import type { components } from '../api/bank'
-import type { LoadingState } from '../common/load'
-import { may, session } from '../common/session'
+import type { LoadingState } from '../common/use-load'
+import { hasPermission, session } from '../common/session'
 import { bank } from './client'
 import { usePolled } from './polling'
 
@@ -18,7 +18,7 @@ export const provideToday = (): LoadingState<Today> => {
     // Wait for the session and check the permission first, because the audit log would record a
     // refused request as this user's attempt.
     if (!session.value) await new Promise((known) => watch(session, known, { once: true }))
-    if (!may('suit.list')) throw new Error('当前角色无权办理本页业务')
+    if (!hasPermission('suit.list')) throw new Error('当前角色无权办理本页业务')
     return bank.GET('/api/today', { params: { query: { duties: 'none' } } })
   })
   provide(key, today)

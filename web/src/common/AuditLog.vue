@@ -5,81 +5,89 @@ import PageHeader from '../bank/ui/PageHeader.vue'
 import '../bank/ui/parts.css'
 import EmptyState from './EmptyState.vue'
 import DayField from './DayField.vue'
-import ListOutput from './ListOutput.vue'
+import ListExportButtons from './ListExportButtons.vue'
 import StatusBadge from './StatusBadge.vue'
-import { makeClient, saveFile, unwrap } from './client'
-import { longTime } from './format'
-import type { Column } from './list-output'
-import { useLoad } from './load'
+import { createApiClient, saveFile, getDataOrThrow } from './client'
+import { longDateTime } from './format'
+import type { ExportColumn } from './list-export'
+import { useLoad } from './use-load'
 
-/** The auditor's page. Bank and court serve the same endpoints. */
-const api = makeClient<paths>()
-const { data: state, error: stateError } = useLoad(() => unwrap(api.GET('/api/log')))
+/**
+ * This page lets auditors search the audit log. The bank's and the court's servers offer the same
+ * endpoints for it.
+ */
+const api = createApiClient<paths>()
+const { data: state, error: stateError } = useLoad(() => getDataOrThrow(api.GET('/api/log')))
 const isAltered = computed(
   () => !!state.value && !['whole', 'unknown'].includes(state.value.verdict),
 )
 const title = computed(() => {
   const { verdict, says = '操作日志', verified_at: at } = state.value ?? {}
-  return verdict === 'whole' && at ? `${says}，截至 ${longTime(at)}` : says
+  return verdict === 'whole' && at ? `${says}，截至 ${longDateTime(at)}` : says
 })
 
-type Line = components['schemas']['LogLine']
-const typed = reactive({ account: '', group: '', name: '', thing: '', from: '', to: '' })
+type AuditLogEntry = components['schemas']['LogLine']
+const filterForm = reactive({ account: '', group: '', name: '', thing: '', from: '', to: '' })
 const offered = computed(() =>
-  state.value?.groups?.filter((group) => !typed.group || group.label === typed.group),
+  state.value?.groups?.filter((group) => !filterForm.group || group.label === filterForm.group),
 )
-/** The filter of the lines on the screen. Paging and the export use this filter too. */
-let applied: Record<string, string> = {}
-const lines = ref<Line[]>()
+/** The filter of the last search. Loading older entries and exporting use it too. */
+let appliedFilter: Record<string, string> = {}
+const lines = ref<AuditLogEntry[]>()
 const hasMore = ref(false)
 const isBusy = ref(false)
 const error = ref('')
 const done = ref('')
 
-const run = async (work: () => Promise<void>) => {
+const runRequest = async (work: () => Promise<void>) => {
   isBusy.value = true
   error.value = done.value = ''
   await work().catch((refused: Error) => (error.value = refused.message))
   isBusy.value = false
 }
-const load = (conditions: typeof applied, earlier: typeof lines.value = []) =>
-  run(async () => {
-    const body = { ...conditions, before: earlier[earlier.length - 1]?.n }
-    const found = await unwrap(api.POST('/api/log', { body }))
-    applied = conditions
-    lines.value = [...earlier, ...found.lines]
+const loadLogEntries = (filter: typeof appliedFilter, loadedEntries: typeof lines.value = []) =>
+  runRequest(async () => {
+    const body = { ...filter, before: loadedEntries[loadedEntries.length - 1]?.n }
+    const found = await getDataOrThrow(api.POST('/api/log', { body }))
+    appliedFilter = filter
+    lines.value = [...loadedEntries, ...found.lines]
     hasMore.value = found.has_more
   })
-const search = () => load(Object.fromEntries(Object.entries(typed).filter(([, text]) => text)))
-const loadMore = () => load(applied, lines.value)
-const compare = () =>
-  run(async () => {
-    state.value = { ...state.value, ...(await unwrap(api.POST('/api/log/check'))) }
+const searchLog = () =>
+  loadLogEntries(Object.fromEntries(Object.entries(filterForm).filter(([, text]) => text)))
+const loadOlderEntries = () => loadLogEntries(appliedFilter, lines.value)
+const checkLogIntegrity = () =>
+  runRequest(async () => {
+    state.value = { ...state.value, ...(await getDataOrThrow(api.POST('/api/log/check'))) }
     done.value = `比对完成，共 ${state.value.count} 条。`
   })
-const save = () =>
-  run(async () => {
-    const { csv, count } = await unwrap(api.POST('/api/log/file', { body: applied }))
+const exportLogAsCsv = () =>
+  runRequest(async () => {
+    const { csv, count } = await getDataOrThrow(api.POST('/api/log/file', { body: appliedFilter }))
     saveFile(new Blob([csv!], { type: 'text/csv' }), '操作日志.csv')
     done.value = `已导出 ${count} 条。`
   })
-void search()
+void searchLog()
 
-const actionOf = (line: Line) => (line.item ? `${line.act_label}：${line.item}` : line.act_label)
-/** The line's main object first, and then the other numbers of its case and contract. */
-const objectsOf = (line: Line) =>
-  [...new Set([line.object, line.reference, line.case_number, line.contract_no])]
+const describeAction = (entry: AuditLogEntry) =>
+  entry.item ? `${entry.act_label}：${entry.item}` : entry.act_label
+/**
+ * Returns the identifiers that a log entry concerns: its main object first, then the related suit,
+ * case and contract numbers.
+ */
+const listAffectedIdentifiers = (entry: AuditLogEntry) =>
+  [...new Set([entry.object, entry.reference, entry.case_number, entry.contract_no])]
     .filter(Boolean)
-    .map((number) => (number === line.contract_no ? `合同 ${number}` : number))
+    .map((number) => (number === entry.contract_no ? `合同 ${number}` : number))
 
-const COLUMNS: Column<Line>[] = [
+const COLUMNS: ExportColumn<AuditLogEntry>[] = [
   ['序号', (line) => line.n, 'number'],
   ['日期', (line) => line.at, 'date'],
   ['时间', (line) => line.at.slice(11, 19)],
   ['操作人', (line) => line.by_label],
   ['角色', (line) => line.role_label],
   ['机构', (line) => line.unit],
-  ['操作', actionOf],
+  ['操作', describeAction],
   ['对象', (line) => line.object],
   ['条数', (line) => line.count, 'number'],
   ['理由', (line) => line.reason_label],
@@ -88,10 +96,13 @@ const COLUMNS: Column<Line>[] = [
   ['案件编号', (line) => line.reference],
   ['案号', (line) => line.case_number],
 ]
-/** Fetches all matching lines. Like the CSV export, this needs a reason and a one-time code. */
-const fetchAll = async () => {
+/**
+ * Fetches all log entries that match the filter. As for the CSV export, the server asks the user
+ * for a reason and a one-time code.
+ */
+const fetchAllLogEntries = async () => {
   const params = { query: { form: 'lines' as const } }
-  return (await unwrap(api.POST('/api/log/file', { params, body: applied }))).lines!
+  return (await getDataOrThrow(api.POST('/api/log/file', { params, body: appliedFilter }))).lines!
 }
 </script>
 
@@ -101,32 +112,41 @@ const fetchAll = async () => {
       >请立即报告负责人，并保留数据库和此前的备份。</span
     >
     <template v-else-if="state?.head"
-      >{{ longTime(state.head.at) }} 之前的 {{ state.head.count }} 条已将摘要上链。</template
+      >{{ longDateTime(state.head.at) }} 之前的 {{ state.head.count }} 条已将摘要上链。</template
     >
     <template v-else-if="state">尚无摘要上链。</template>
-    <template v-if="state?.compared_at">上次全量比对：{{ longTime(state.compared_at) }}。</template>
+    <template v-if="state?.compared_at"
+      >上次全量比对：{{ longDateTime(state.compared_at) }}。</template
+    >
     <template #do>
-      <el-button :disabled="isBusy" @click="compare">立即比对</el-button>
-      <el-button :disabled="isBusy || !lines?.length" @click="save">导出查询结果</el-button>
-      <ListOutput v-if="lines?.length" name="操作日志" :rows="fetchAll" :columns="COLUMNS" />
+      <el-button :disabled="isBusy" @click="checkLogIntegrity">立即比对</el-button>
+      <el-button :disabled="isBusy || !lines?.length" @click="exportLogAsCsv"
+        >导出查询结果</el-button
+      >
+      <ListExportButtons
+        v-if="lines?.length"
+        name="操作日志"
+        :rows="fetchAllLogEntries"
+        :columns="COLUMNS"
+      />
     </template>
   </PageHeader>
   <p v-if="error || stateError" class="above urgent" role="alert">{{ error || stateError }}</p>
   <p v-if="done" class="above" role="status">{{ done }}</p>
   <section class="panel">
-    <form class="bar no-print" @submit.prevent="search">
-      <el-input v-model="typed.account" placeholder="姓名或登录名" aria-label="操作人" />
+    <form class="bar no-print" @submit.prevent="searchLog">
+      <el-input v-model="filterForm.account" placeholder="姓名或登录名" aria-label="操作人" />
       <el-select
-        v-model="typed.group"
+        v-model="filterForm.group"
         clearable
         placeholder="全部类别"
         aria-label="操作类别"
-        @change="typed.name = ''"
+        @change="filterForm.name = ''"
       >
         <el-option v-for="one in state?.groups" :key="one.label" :value="one.label" />
       </el-select>
       <el-select
-        v-model="typed.name"
+        v-model="filterForm.name"
         class="wide"
         clearable
         filterable
@@ -138,14 +158,14 @@ const fetchAll = async () => {
         </el-option-group>
       </el-select>
       <el-input
-        v-model="typed.thing"
+        v-model="filterForm.thing"
         class="wide"
         placeholder="合同编号、案件编号或案号"
         aria-label="对象"
       />
       <span class="days">
-        <DayField v-model="typed.from" label="开始日期" />至
-        <DayField v-model="typed.to" label="结束日期" />
+        <DayField v-model="filterForm.from" label="开始日期" />至
+        <DayField v-model="filterForm.to" label="结束日期" />
       </span>
       <el-button type="primary" native-type="submit" :disabled="isBusy">查询</el-button>
     </form>
@@ -171,13 +191,17 @@ const fetchAll = async () => {
             </p>
           </td>
           <td>
-            {{ actionOf(line) }}
+            {{ describeAction(line) }}
             <p v-if="line.reason_label && line.reason_label !== line.act_label" class="note">
               理由：{{ line.reason_label }}
             </p>
           </td>
           <td class="objects">
-            <p v-for="(one, place) in objectsOf(line)" :key="one" :class="{ note: place > 0 }">
+            <p
+              v-for="(one, place) in listAffectedIdentifiers(line)"
+              :key="one"
+              :class="{ note: place > 0 }"
+            >
               {{ one }}
             </p>
             <span v-if="line.count !== undefined" class="note"
@@ -201,7 +225,7 @@ const fetchAll = async () => {
     />
     <EmptyState v-else-if="isBusy" kind="loading" />
     <p v-if="hasMore" class="bar no-print">
-      <el-button :disabled="isBusy" @click="loadMore">加载更早的日志</el-button>
+      <el-button :disabled="isBusy" @click="loadOlderEntries">加载更早的日志</el-button>
     </p>
   </section>
 </template>

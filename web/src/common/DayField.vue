@@ -3,23 +3,26 @@
 import 'dayjs/locale/zh-cn'
 import zhCn from 'element-plus/es/locale/lang/zh-cn'
 
-/** A date field whose calendar is in Chinese, whatever the language of the browser. The calendar
- * opens on a click or a key, but not with the focus, so that Tab passes the field. */
+/**
+ * This date field shows a Chinese calendar, whatever the language of the browser. The calendar
+ * opens on a click or a key press but not on focus, so that the user can tab past the field.
+ */
 const props = defineProps<{ id?: string; label?: string; latest?: string }>()
 const day = defineModel<string | number>()
-const isTooLate = (date: Date) => !!props.latest && date > new Date(`${props.latest}T23:59:59`)
+const isAfterLatestDate = (date: Date) =>
+  !!props.latest && date > new Date(`${props.latest}T23:59:59`)
 /**
  * Element Plus accepts typed text only when the field loses the focus. This handler accepts a
  * complete date at once, so that the form's button is enabled before the user clicks it.
  */
-const takeTyped = (event: Event) => {
+const acceptTypedDate = (event: Event) => {
   const text = (event.target as HTMLInputElement).value
   const date = new Date(`${text}T12:00:00`)
   const exists = /^\d{4}-\d\d-\d\d$/.test(text) && date.getDate() === Number(text.slice(8))
-  if (exists && !isTooLate(date)) day.value = text
+  if (exists && !isAfterLatestDate(date)) day.value = text
 }
 /** Gives the calendar dialog an accessible name, which Element Plus omits. */
-const nameCalendar = () =>
+const setCalendarAriaLabel = () =>
   requestAnimationFrame(() => {
     for (const box of document.querySelectorAll('.el-picker__popper'))
       box.setAttribute('aria-label', '日历')
@@ -27,7 +30,7 @@ const nameCalendar = () =>
 </script>
 
 <template>
-  <div class="day-field" @input="takeTyped">
+  <div class="day-field" @input="acceptTypedDate">
     <el-config-provider :locale="zhCn">
       <el-date-picker
         :id="id"
@@ -37,9 +40,9 @@ const nameCalendar = () =>
         placement="top-start"
         :aria-label="label"
         :automatic-dropdown="false"
-        :disabled-date="isTooLate"
-        @focus="nameCalendar"
-        @visible-change="nameCalendar"
+        :disabled-date="isAfterLatestDate"
+        @focus="setCalendarAriaLabel"
+        @visible-change="setCalendarAriaLabel"
       />
     </el-config-provider>
   </div>

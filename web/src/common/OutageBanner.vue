@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { isInOutage } from './outage'
+import { isInOutage } from './database-outage'
 
 /**
  * The banner for a database outage. It stays visible below the top bar, because the button that the

@@ -2,57 +2,59 @@
 import { onMounted, onUnmounted, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import {
-  answerLeftOver,
-  forgetRefusal,
-  held,
-  leftOver,
-  findLeftOver,
+  sendOrDiscardUnsentAction,
+  dismissRefusedAction,
+  pendingActions,
+  unsentActions,
+  findUnsentActions,
   refused,
   undoAction,
   type PendingAction,
 } from './pending-actions'
-import { takesText, useKeys } from './keyboard'
+import { isTextInput, useKeyboardShortcuts } from './keyboard'
 import { session } from './session'
 
 /**
- * Lists the actions that can still be undone, those that the server refused, and those that never
- * reached the server. Other elements at the bottom of the window use `--held-height` to stay clear.
+ * This bar lists the actions that can still be undone, those that the server refused, and those
+ * that never reached the server. It publishes its height as the CSS variable `--held-height`, so
+ * that other elements at the bottom of the window can avoid it.
  */
 const props = defineProps<{ nameIn: (thing: never) => string }>()
 const router = useRouter()
-const undo = (one = held[0]) => {
-  if (!one) return
-  undoAction(one)
-  void router.push(one.act.page)
+const undoAndOpenPage = (pending = pendingActions[0]) => {
+  if (!pending) return
+  undoAction(pending)
+  void router.push(pending.request.page)
 }
-useKeys({ z: () => undo() })
+useKeyboardShortcuts({ z: () => undoAndOpenPage() })
 
 /** True while a text field has the focus. Z then types a letter, and undo needs Alt+Z. */
 const isTyping = ref(false)
-const undoInField = (event: KeyboardEvent) => {
+const undoOnAltZ = (event: KeyboardEvent) => {
   if (!event.altKey || event.ctrlKey || event.code !== 'KeyZ') return
   event.preventDefault()
-  if (!event.repeat) undo()
+  if (!event.repeat) undoAndOpenPage()
 }
 const now = ref(0)
-const tick = () => {
+const updateClockAndFocus = () => {
   now.value = performance.now()
-  isTyping.value = takesText(document.activeElement)
+  isTyping.value = isTextInput(document.activeElement)
 }
-watch(() => held.length, tick)
-const clock = setInterval(() => held.length && tick(), 250)
-const secondsLeft = (one: PendingAction) => Math.max(1, Math.ceil((one.due - now.value) / 1000))
+watch(() => pendingActions.length, updateClockAndFocus)
+const clock = setInterval(() => pendingActions.length && updateClockAndFocus(), 250)
+const secondsUntilSent = (pending: PendingAction) =>
+  Math.max(1, Math.ceil((pending.sendAtMs - now.value) / 1000))
 
 /**
  * The delay before a second check for unsent actions. An action that the previous page sent while
  * unloading may reach the server just after the first check.
  */
-const ARRIVED_MS = 3000
-const checkLeftOver = async () => {
-  await findLeftOver(props.nameIn)
-  if (leftOver.length) setTimeout(() => void findLeftOver(props.nameIn), ARRIVED_MS)
+const RECHECK_DELAY_MS = 3000
+const checkForUnsentActions = async () => {
+  await findUnsentActions(props.nameIn)
+  if (unsentActions.length) setTimeout(() => void findUnsentActions(props.nameIn), RECHECK_DELAY_MS)
 }
-watch(session, (who, before) => who && !before && void checkLeftOver(), { immediate: true })
+watch(session, (who, before) => who && !before && void checkForUnsentActions(), { immediate: true })
 
 const box = ref<HTMLElement>()
 const sizes = new ResizeObserver(() => {
@@ -60,11 +62,11 @@ const sizes = new ResizeObserver(() => {
   document.documentElement.style.setProperty('--held-height', `${height && height + 12}px`)
 })
 onMounted(() => {
-  addEventListener('keydown', undoInField)
+  addEventListener('keydown', undoOnAltZ)
   sizes.observe(box.value!)
 })
 onUnmounted(() => {
-  removeEventListener('keydown', undoInField)
+  removeEventListener('keydown', undoOnAltZ)
   sizes.disconnect()
   clearInterval(clock)
 })
@@ -72,34 +74,39 @@ onUnmounted(() => {
 
 <template>
   <section ref="box" class="held no-print" aria-live="polite" aria-label="可撤销的操作">
-    <p v-for="(one, i) in held" :key="one.id" class="line">
+    <p v-for="(one, i) in pendingActions" :key="one.id" class="line">
       <span class="what"
-        >{{ one.act.says }}：<b>{{ one.act.name }}</b></span
+        >{{ one.request.says }}：<b>{{ one.request.name }}</b></span
       >
       <span class="num soft" aria-hidden="true"
-        >{{ secondsLeft(one) }} 秒后发出<template v-if="!i">，离开页面则立即发出</template></span
+        >{{ secondsUntilSent(one) }} 秒后发出<template v-if="!i"
+          >，离开页面则立即发出</template
+        ></span
       >
-      <button type="button" @click="undo(one)">
+      <button type="button" @click="undoAndOpenPage(one)">
         撤销<kbd v-if="!i">{{ isTyping ? 'Alt Z' : 'Z' }}</kbd>
       </button>
     </p>
     <p v-for="(one, i) in refused" :key="i" class="line bad" role="alert">
       <span class="what"
-        >“{{ one.act.says }}”操作失败：<b>{{ one.act.name }}</b
+        >“{{ one.request.says }}”操作失败：<b>{{ one.request.name }}</b
         >。{{ one.why }}</span
       >
-      <RouterLink :to="one.act.page">查看详情</RouterLink>
-      <button type="button" @click="forgetRefusal(one)">知道了</button>
+      <RouterLink :to="one.request.page">查看详情</RouterLink>
+      <button type="button" @click="dismissRefusedAction(one)">知道了</button>
     </p>
-    <p v-for="one in leftOver" :key="one.id" class="line warn" role="alert">
+    <p v-for="one in unsentActions" :key="one.id" class="line warn" role="alert">
       <span class="what"
-        >上次离开时，“{{ one.act.says }}”未能发出：<b>{{ one.act.name }}</b></span
+        >上次离开时，“{{ one.request.says }}”未能发出：<b>{{ one.request.name }}</b></span
       >
-      <RouterLink v-if="one.act.isPersonal" :to="one.act.page" @click="answerLeftOver(one, false)"
+      <RouterLink
+        v-if="one.request.isPersonal"
+        :to="one.request.page"
+        @click="sendOrDiscardUnsentAction(one, false)"
         >打开并重新办理</RouterLink
       >
-      <button v-else type="button" @click="answerLeftOver(one, true)">立即发出</button>
-      <button type="button" @click="answerLeftOver(one, false)">放弃发出</button>
+      <button v-else type="button" @click="sendOrDiscardUnsentAction(one, true)">立即发出</button>
+      <button type="button" @click="sendOrDiscardUnsentAction(one, false)">放弃发出</button>
     </p>
   </section>
 </template>

@@ -1,29 +1,38 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { daysBetween } from './format'
-import { recordingDays, recordingSentence, type RecordingTime } from './recording-time'
+import {
+  recordingDelayDays,
+  describeRecordingDelay,
+  type EvidenceRecordingDates,
+} from './recording-time'
 
 /**
- * A timeline of the period in which a file is proven unaltered: a thick line since it was recorded,
- * and dots before. For a document made for the suit, a thin line shows the underlying records. The
- * rows of a list share `from` and `to`, so that a late file stands out. Works in black and white.
+ * This component draws the period in which a file is proven unaltered: a dotted line before it was
+ * recorded, and a thick line after. For a document generated from earlier records, a thin line
+ * covers those records. All rows of a list share `from` and `to`, so that a late recording stands
+ * out. The line styles remain distinct in black-and-white print.
  */
-const props = defineProps<{ of: RecordingTime; from: string; to: string }>()
-const whole = computed(() => Math.max(1, daysBetween(props.from, props.to)))
-const at = (iso: string) =>
-  Math.min(100, Math.max(0, (daysBetween(props.from, iso) / whole.value) * 100))
-const fixed = computed(() => (props.of.fixed ? at(props.of.fixed) : 100))
+const props = defineProps<{ of: EvidenceRecordingDates; from: string; to: string }>()
+const axisDays = computed(() => Math.max(1, daysBetween(props.from, props.to)))
+const dateToAxisPercent = (iso: string) =>
+  Math.min(100, Math.max(0, (daysBetween(props.from, iso) / axisDays.value) * 100))
+const fixed = computed(() => (props.of.fixed ? dateToAxisPercent(props.of.fixed) : 100))
 /**
- * For a document made for the suit, the date of its first underlying record, where the timeline's
- * thin line starts. Undefined if any of those records was recorded late.
+ * For a document generated from earlier records: the date of the first of them, where the
+ * timeline's thin line starts. Undefined if any of them was recorded late.
  */
-const basis = computed(() => (recordingDays(props.of) === 0 ? props.of.basis?.since : undefined))
-const begun = computed(() => (basis.value ? fixed.value : at(props.of.happened ?? props.from)))
+const basis = computed(() =>
+  recordingDelayDays(props.of) === 0 ? props.of.basis?.since : undefined,
+)
+const begun = computed(() =>
+  basis.value ? fixed.value : dateToAxisPercent(props.of.happened ?? props.from),
+)
 </script>
 
 <template>
-  <span class="since" role="img" :aria-label="recordingSentence(of)">
-    <i v-if="basis" class="basis" :style="{ left: `${at(basis)}%`, right: 0 }" />
+  <span class="since" role="img" :aria-label="describeRecordingDelay(of)">
+    <i v-if="basis" class="basis" :style="{ left: `${dateToAxisPercent(basis)}%`, right: 0 }" />
     <i
       v-if="fixed > begun"
       class="before"
@@ -51,7 +60,7 @@ i {
   border-radius: 1px;
   print-color-adjust: exact;
 }
-/* The line for the underlying records of a document that was made for the suit. */
+/* The thin line that covers the source records of a document generated for a lawsuit. */
 .basis {
   top: 4px;
   height: 1px;

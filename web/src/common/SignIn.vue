@@ -2,15 +2,15 @@
 import { computed, nextTick, reactive, ref, watch } from 'vue'
 import type { components } from '../api/bank'
 import LogoSeal from './LogoSeal.vue'
-import { isAsked, session, signedIn, signedOut, type Session } from './session'
+import { isSignInShown, session, completeSignIn, signInRequirements, type Session } from './session'
 
 /**
- * The sign-in dialog. It covers the page, so that the page keeps what was typed. An account is
- * activated in two steps: the activation code, then the QR code with the new password, or with the
- * directory's password.
+ * This dialog signs staff in. It covers the current page, so that typed input is not lost. It also
+ * activates a new account: the user enters an activation code, scans a QR code with an
+ * authenticator app, and then sets a password or enters the one from the company directory.
  */
 defineProps<{ house: string }>()
-type Step = 'sign-in' | 'renew' | 'invitation' | 'enrol'
+type SignInStep = 'sign-in' | 'renew' | 'invitation' | 'enrol'
 const BUTTONS = {
   'sign-in': '登录',
   renew: '修改密码并登录',
@@ -20,7 +20,7 @@ const BUTTONS = {
 const NO_SECRETS = { password: '', code: '', invitation: '', new_password: '' }
 const NEEDS_NEW_PASSWORD = 409
 
-const step = ref<Step>('sign-in')
+const step = ref<SignInStep>('sign-in')
 const user = ref('')
 const secrets = reactive({ ...NO_SECRETS })
 const repeated = ref('')
@@ -33,16 +33,16 @@ const isActivating = computed(() => step.value === 'invitation' || step.value ==
 const isSecondStep = computed(() => step.value === 'renew' || step.value === 'enrol')
 const enrolsByDirectory = computed(() => !!enrolment.value?.uses_directory)
 const asksCode = computed(
-  () => isSecondStep.value || (step.value === 'sign-in' && signedOut.value.asks_code),
+  () => isSecondStep.value || (step.value === 'sign-in' && signInRequirements.value.asks_code),
 )
 const passwordHelp = computed(() =>
-  signedOut.value.uses_directory
+  signInRequirements.value.uses_directory
     ? '请使用本单位的统一身份密码，遗忘或过期的在统一身份认证系统中处理。管理员使用本系统的密码。'
     : '忘记密码，请联系安全管理员重置。',
 )
 
 watch(
-  isAsked,
+  isSignInShown,
   async (asked) => {
     await nextTick()
     if (asked && !box.value?.open) box.value?.showModal()
@@ -51,37 +51,37 @@ watch(
   { immediate: true },
 )
 
-const startOver = (at: Step) => {
-  step.value = at
+const resetFormToStep = (newStep: SignInStep) => {
+  step.value = newStep
   enrolment.value = undefined
   why.value = repeated.value = ''
   Object.assign(secrets, NO_SECRETS)
 }
-const send = async () => {
+const postCredentials = async () => {
   const answer = await fetch(step.value === 'invitation' ? '/api/invitation' : '/api/session', {
     method: 'POST',
     headers: { 'Content-Type': 'application/json' },
     body: JSON.stringify({ user: user.value.trim().toLowerCase(), ...secrets }),
   })
-  const said = await answer.json()
+  const reply = await answer.json()
   if (answer.status === NEEDS_NEW_PASSWORD) {
-    renewalCause.value = said.detail
+    renewalCause.value = reply.detail
     step.value = 'renew'
     secrets.code = ''
-  } else if (!answer.ok) why.value = said.detail
+  } else if (!answer.ok) why.value = reply.detail
   else if (step.value === 'invitation') {
-    enrolment.value = said
+    enrolment.value = reply
     step.value = 'enrol'
   } else {
-    signedIn(said as Session)
-    startOver('sign-in')
+    completeSignIn(reply as Session)
+    resetFormToStep('sign-in')
   }
 }
-const submit = async () => {
+const submitSignInForm = async () => {
   why.value = secrets.new_password === repeated.value ? '' : '两次输入的新密码不一致。'
   if (why.value) return
   isBusy.value = true
-  await send().catch(() => (why.value = '无法连接服务器，请稍后重试。'))
+  await postCredentials().catch(() => (why.value = '无法连接服务器，请稍后重试。'))
   isBusy.value = false
   if (step.value === 'sign-in') Object.assign(secrets, NO_SECRETS)
 }
@@ -89,7 +89,7 @@ const submit = async () => {
 
 <template>
   <dialog ref="box" aria-labelledby="sign-in" @cancel.prevent>
-    <form @submit.prevent="submit">
+    <form @submit.prevent="submitSignInForm">
       <p class="house"><LogoSeal :size="28" />{{ house }}</p>
       <h1 id="sign-in">{{ isActivating ? '激活账号' : session ? '请重新登录' : '登录' }}</h1>
       <template v-if="enrolment">
@@ -110,7 +110,7 @@ const submit = async () => {
         </p>
       </template>
       <p v-else-if="step === 'renew'" class="soft">{{ renewalCause }}。</p>
-      <p v-else-if="signedOut.code === 'replaced'" class="soft">
+      <p v-else-if="signInRequirements.code === 'replaced'" class="soft">
         本账号已在其他设备登录。如非本人操作，请立即联系安全管理员。
       </p>
       <p v-else-if="session" class="soft">长时间未操作，登录已过期。本页已填写的内容仍保留。</p>
@@ -160,9 +160,11 @@ const submit = async () => {
       <p v-if="why" class="why" role="alert">{{ why }}</p>
       <button type="submit" :disabled="isBusy">{{ BUTTONS[step] }}</button>
       <p v-if="step === 'sign-in'" class="note">
-        {{ passwordHelp }}<a href="#" @click.prevent="startOver('invitation')">激活账号</a>
+        {{ passwordHelp }}<a href="#" @click.prevent="resetFormToStep('invitation')">激活账号</a>
       </p>
-      <p v-else class="note"><a href="#" @click.prevent="startOver('sign-in')">返回登录</a></p>
+      <p v-else class="note">
+        <a href="#" @click.prevent="resetFormToStep('sign-in')">返回登录</a>
+      </p>
     </form>
   </dialog>
 </template>

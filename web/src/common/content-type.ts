@@ -10,10 +10,10 @@ const BEGINNINGS: [string, string][] = [
 ]
 
 /** Returns a file's first bytes as a string with one character for each byte. */
-export const leadingBytes = async (file: Blob): Promise<string> =>
+export const readLeadingBytes = async (file: Blob): Promise<string> =>
   String.fromCharCode(...new Uint8Array(await file.slice(0, FRONT_SIZE).arrayBuffer()))
 
 /** Returns the MIME type of a JPEG, PNG or PDF, and '' for any other file. */
-export const contentTypeOf = (front: string): string =>
-  BEGINNINGS.find(([begin]) => front.startsWith(begin))?.[1] ??
-  (front.includes('%PDF-') ? 'application/pdf' : '')
+export const contentTypeOf = (leadingBytes: string): string =>
+  BEGINNINGS.find(([begin]) => leadingBytes.startsWith(begin))?.[1] ??
+  (leadingBytes.includes('%PDF-') ? 'application/pdf' : '')

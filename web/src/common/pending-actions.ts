@@ -7,10 +7,13 @@ import { session } from './session'
  * mistake without a trace. Each action has its own timer. Leaving the page sends all of them at
  * once. If one never arrives (no network, a killed browser), the next visit asks the user about it.
  */
-export interface Action {
-  /** The action's label, such as 登记立案. */
+export interface UndoableRequest {
+  /** The action's name as shown to the user, such as 登记立案 (register the case). */
   says: string
-  /** The name of the party concerned. It is never written to the browser's storage. */
+  /**
+   * The name of the litigant whom the action concerns. It is never written to the browser's
+   * storage.
+   */
   name: string
   /** The page of the affected case. Undoing the action opens this page. */
   page: string
@@ -20,138 +23,156 @@ export interface Action {
   isPersonal?: boolean
   /** For a bulk action: extracts from the response the reasons why some items were refused. */
   refusalsIn?: (answer: never) => string[]
-  /** Detects a lost action: until the action arrives, `url` returns the field values in `says`. */
+  /**
+   * Lets a later visit detect that this request was lost. As long as the server has not received
+   * it, a GET of `url` still returns the field values listed in `says`.
+   */
   before: { url: string; says: Record<string, unknown> }
 }
 export interface PendingAction {
   id: string
-  act: Action
+  request: UndoableRequest
   /** When the action will be sent, on the clock of `performance.now()`. */
-  due: number
+  sendAtMs: number
   timer: number
-  release: () => void
+  releaseLock: () => void
 }
 export interface RefusedAction {
-  act: Pick<Action, 'says' | 'name' | 'page'>
+  request: Pick<UndoableRequest, 'says' | 'name' | 'page'>
   why: string
 }
-export interface LeftOverAction {
+export interface UnsentAction {
   id: string
-  act: Action
+  request: UndoableRequest
 }
 
 const WAIT_MS = 10_000
 const STORE = 'held-act:'
 
 /** The actions that can still be undone, newest first. */
-export const held = shallowReactive<PendingAction[]>([])
-const sending = shallowReactive(new Set<Action>())
+export const pendingActions = shallowReactive<PendingAction[]>([])
+const sending = shallowReactive(new Set<UndoableRequest>())
 export const refused = shallowReactive<RefusedAction[]>([])
 /** Unsent actions from an earlier visit. They are sent only if the user confirms. */
-export const leftOver = shallowReactive<LeftOverAction[]>([])
+export const unsentActions = shallowReactive<UnsentAction[]>([])
 /** Counts the finished attempts to send an action. Pages watch it in order to reload. */
-export const sentTimes = ref(0)
+export const sendAttemptCount = ref(0)
 /** The undone or refused actions, keyed by page. A page restores the user's input from them. */
-export const cameBack = shallowReactive(new Map<string, Action>())
+export const undoneOrRefusedActions = shallowReactive(new Map<string, UndoableRequest>())
 
-/** Whether an action for this page is waiting or being sent. The server may not show it yet. */
-export const isPending = (page: string): boolean =>
-  held.some((h) => h.act.page === page) || [...sending].some((act) => act.page === page)
+/**
+ * Whether an action on this page is still waiting or being sent. If so, data from the server may
+ * not reflect that action yet.
+ */
+export const hasPendingAction = (pagePath: string): boolean =>
+  pendingActions.some((h) => h.request.page === pagePath) ||
+  [...sending].some((act) => act.page === pagePath)
 
-const drop = <T>(list: T[], item: T) => list.includes(item) && list.splice(list.indexOf(item), 1)
+const removeFromList = <T>(list: T[], item: T) =>
+  list.includes(item) && list.splice(list.indexOf(item), 1)
 
-const store = (id: string, act: Action) => {
-  const kept = { ...act, name: '', body: act.isPersonal ? {} : act.body }
+const saveActionToStorage = (id: string, act: UndoableRequest) => {
+  const stored = { ...act, name: '', body: act.isPersonal ? {} : act.body }
   try {
-    localStorage.setItem(STORE + id, JSON.stringify({ user: session.value?.user, act: kept }))
+    localStorage.setItem(STORE + id, JSON.stringify({ user: session.value?.user, act: stored }))
   } catch {
     // If the browser cannot store the action, the action is still sent.
   }
 }
 /** Takes a Web Lock that shows other tabs that this tab is alive and will send the action. */
-const lock = (id: string): (() => void) => {
+const acquireActionLock = (id: string): (() => void) => {
   let release = () => {}
   const released = new Promise<void>((done) => (release = done))
   if ('locks' in navigator) void navigator.locks.request(STORE + id, () => released)
   return release
 }
 
-const send = async (id: string, act: Action): Promise<void> => {
+const postAction = async (id: string, act: UndoableRequest): Promise<void> => {
   sending.add(act)
   const whys = await postJson(act.url, act.body)
     .then((answer) => act.refusalsIn?.(answer as never) ?? [])
     .catch((refusal: Error) => [refusal.message])
-  for (const why of whys) refused.push({ act, why })
-  if (whys.length) cameBack.set(act.page, act)
+  for (const why of whys) refused.push({ request: act, why })
+  if (whys.length) undoneOrRefusedActions.set(act.page, act)
   localStorage.removeItem(STORE + id)
   sending.delete(act)
-  sentTimes.value++
+  sendAttemptCount.value++
 }
-const sendPending = async (one: PendingAction): Promise<void> => {
-  clearTimeout(one.timer)
-  drop(held, one)
-  await send(one.id, one.act)
-  one.release()
+const sendPendingActionNow = async (action: PendingAction): Promise<void> => {
+  clearTimeout(action.timer)
+  removeFromList(pendingActions, action)
+  await postAction(action.id, action.request)
+  action.releaseLock()
 }
 /**
- * Sends all waiting actions, as before signing out. Returns false if the server refused any, so
- * that the caller can let the user see the refusal.
+ * Sends all waiting actions immediately, for example before signing out. Returns false if the
+ * server refused any, so that the caller can let the user see the error.
  */
-export const sendAll = async (): Promise<boolean> => {
+export const sendAllPendingActions = async (): Promise<boolean> => {
   const before = refused.length
-  await Promise.all([...held].reverse().map(sendPending))
+  await Promise.all([...pendingActions].reverse().map(sendPendingActionNow))
   return refused.length <= before
 }
-addEventListener('pagehide', () => void sendAll())
+addEventListener('pagehide', () => void sendAllPendingActions())
 
-export const queueAction = (act: Action): void => {
+export const queueAction = (act: UndoableRequest): void => {
   const id = crypto.getRandomValues(new Uint32Array(2)).join('-')
-  const timer = window.setTimeout(() => void sendPending(one), WAIT_MS)
-  const one: PendingAction = { id, act, due: performance.now() + WAIT_MS, timer, release: lock(id) }
-  held.unshift(one)
-  cameBack.delete(act.page)
-  store(id, act)
+  const timer = window.setTimeout(() => void sendPendingActionNow(action), WAIT_MS)
+  const action: PendingAction = {
+    id,
+    request: act,
+    sendAtMs: performance.now() + WAIT_MS,
+    timer,
+    releaseLock: acquireActionLock(id),
+  }
+  pendingActions.unshift(action)
+  undoneOrRefusedActions.delete(act.page)
+  saveActionToStorage(id, act)
 }
 
-export const undoAction = (one: PendingAction): void => {
-  clearTimeout(one.timer)
-  drop(held, one)
-  localStorage.removeItem(STORE + one.id)
-  one.release()
-  cameBack.set(one.act.page, one.act)
+export const undoAction = (action: PendingAction): void => {
+  clearTimeout(action.timer)
+  removeFromList(pendingActions, action)
+  localStorage.removeItem(STORE + action.id)
+  action.releaseLock()
+  undoneOrRefusedActions.set(action.request.page, action.request)
 }
 
-export const forgetRefusal = (one: RefusedAction): void => void drop(refused, one)
+export const dismissRefusedAction = (action: RefusedAction): void =>
+  void removeFromList(refused, action)
 
-export const answerLeftOver = (one: LeftOverAction, isSent: boolean): void => {
-  drop(leftOver, one)
-  if (isSent) void send(one.id, one.act)
-  else localStorage.removeItem(STORE + one.id)
+export const sendOrDiscardUnsentAction = (action: UnsentAction, shouldSend: boolean): void => {
+  removeFromList(unsentActions, action)
+  if (shouldSend) void postAction(action.id, action.request)
+  else localStorage.removeItem(STORE + action.id)
 }
 
 /**
- * Fills `leftOver` with the actions of an earlier visit that never reached the server. `nameIn`
- * extracts the party's name from the response of `before.url`.
+ * Fills `unsentActions` with the actions of an earlier visit that never reached the server.
+ * Litigants' names are not stored in the browser, so `nameIn` extracts the name from the server's
+ * data.
  */
-export const findLeftOver = async (nameIn: (thing: never) => string): Promise<void> => {
+export const findUnsentActions = async (nameIn: (resource: never) => string): Promise<void> => {
   const locks = 'locks' in navigator ? ((await navigator.locks.query()).held ?? []) : []
-  const found: LeftOverAction[] = []
+  const found: UnsentAction[] = []
   for (const key of Object.keys(localStorage).filter((name) => name.startsWith(STORE))) {
     const id = key.slice(STORE.length)
     const { user, act } = JSON.parse(localStorage.getItem(key) ?? '{}') as {
       user?: string
-      act: Action
+      act: UndoableRequest
     }
-    const isAlive = locks.some((l) => l.name === key) || held.some((h) => h.id === id)
+    const isAlive = locks.some((l) => l.name === key) || pendingActions.some((h) => h.id === id)
     if (isAlive || !user || user !== session.value?.user) continue
     const answer = await fetch(act.before.url, { headers: CURRENT_CAPTIONS }).catch(() => undefined)
-    if (!answer || (!answer.ok && answer.status !== 404)) continue // retried at the next visit
-    const thing = (await answer.json()) as Record<string, unknown>
+    // The server could not be asked, so the stored action is checked again at the next visit.
+    if (!answer || (!answer.ok && answer.status !== 404)) continue
+    const resource = (await answer.json()) as Record<string, unknown>
     const isAsBefore = Object.entries(act.before.says).every(
-      ([member, value]) => JSON.stringify(thing[member] ?? null) === JSON.stringify(value),
+      ([member, value]) => JSON.stringify(resource[member] ?? null) === JSON.stringify(value),
     )
-    if (answer.ok && isAsBefore) found.push({ id, act: { ...act, name: nameIn(thing as never) } })
+    if (answer.ok && isAsBefore)
+      found.push({ id, request: { ...act, name: nameIn(resource as never) } })
     else localStorage.removeItem(key)
   }
-  leftOver.splice(0, leftOver.length, ...found)
+  unsentActions.splice(0, unsentActions.length, ...found)
 }

@@ -10,10 +10,13 @@ import { daysBetween, longDate, monthDay } from './format'
  * The dates of an event (`happened`) and of its recording (`fixed`), in Beijing time. `happened` is
  * absent if the certificate does not disclose it.
  */
-export interface RecordingTime {
+export interface EvidenceRecordingDates {
   happened?: string
   fixed?: string
-  /** For a document made for the suit: its underlying records and their longest recording delay. */
+  /**
+   * Set only for a document that the bank generated for a lawsuit from earlier records. It
+   * summarises those source records, including their longest recording delay.
+   */
   basis?: { since?: string; records: number; at_once: number; days: number; checked: boolean }
 }
 
@@ -22,54 +25,69 @@ const LATE_DAYS = 3
 const UNPROVED = '；无法证明存证前是否改动。'
 
 /**
- * Returns the days from the event to its recording, or a negative number if unknown. For a document
- * made for the suit, returns the longest delay among its underlying records.
+ * Returns the days from an event to the recording of its evidence, or a negative number if unknown.
+ * For a document generated for a lawsuit, returns the longest delay among its source records.
  */
-export const recordingDays = (e: RecordingTime): number => {
-  if (!e.fixed) return -1
-  if (e.basis) return e.basis.checked && e.basis.records > 0 ? e.basis.days : -1
-  return e.happened ? daysBetween(e.happened, e.fixed) : -1
+export const recordingDelayDays = (dates: EvidenceRecordingDates): number => {
+  if (!dates.fixed) return -1
+  if (dates.basis) return dates.basis.checked && dates.basis.records > 0 ? dates.basis.days : -1
+  return dates.happened ? daysBetween(dates.happened, dates.fixed) : -1
 }
 /** Whether the evidence was recorded unusually late. */
-export const isLate = (e: RecordingTime): boolean => recordingDays(e) > LATE_DAYS
+export const isRecordedLate = (dates: EvidenceRecordingDates): boolean =>
+  recordingDelayDays(dates) > LATE_DAYS
 
-const shortOf = (e: RecordingTime, days: number): string => {
-  if (!e.fixed) return '未存证'
-  if (e.basis)
-    return days < 0 ? '原始记录未核对' : days === 0 ? '原始记录当日存证' : '原始记录存在延迟存证'
-  if (!e.happened) return '发生时间未载明'
-  return days < 0 ? '发生日期存疑' : days === 0 ? '当日存证' : `延迟 ${days} 天存证`
+const recordingDelayLabel = (dates: EvidenceRecordingDates, delayDays: number): string => {
+  if (!dates.fixed) return '未存证'
+  if (dates.basis)
+    return delayDays < 0
+      ? '原始记录未核对'
+      : delayDays === 0
+        ? '原始记录当日存证'
+        : '原始记录存在延迟存证'
+  if (!dates.happened) return '发生时间未载明'
+  return delayDays < 0 ? '发生日期存疑' : delayDays === 0 ? '当日存证' : `延迟 ${delayDays} 天存证`
 }
 
-/** Returns a short label for a table column. It is green only for recording on the same day. */
-export const recordingLabel = (
-  e: RecordingTime,
+/**
+ * Returns a short badge that states how late the evidence was recorded. It is green only if the
+ * evidence was recorded on the day of the event.
+ */
+export const recordingDelayBadge = (
+  dates: EvidenceRecordingDates,
 ): { tone: 'ok' | 'wait' | 'warn'; short: string } => {
-  const days = recordingDays(e)
-  const lacksDay = days < 0 && e.fixed && !e.basis
-  const tone = days === 0 ? 'ok' : lacksDay || isLate(e) ? 'warn' : 'wait'
-  return { tone, short: shortOf(e, days) }
+  const days = recordingDelayDays(dates)
+  const lacksDay = days < 0 && dates.fixed && !dates.basis
+  const tone = days === 0 ? 'ok' : lacksDay || isRecordedLate(dates) ? 'warn' : 'wait'
+  return { tone, short: recordingDelayLabel(dates, days) }
 }
 
-const basisSentence = (basis: NonNullable<RecordingTime['basis']>, days: number): string => {
-  if (days < 0) return '所依据的原始记录未核对。'
+const describeSourceRecordDelay = (
+  basis: NonNullable<EvidenceRecordingDates['basis']>,
+  delayDays: number,
+): string => {
+  if (delayDays < 0) return '所依据的原始记录未核对。'
   const all = `所依据的 ${basis.records} 条原始记录`
-  if (days === 0) return `${all}均于发生当日存证。`
+  if (delayDays === 0) return `${all}均于发生当日存证。`
   const late = basis.records - basis.at_once
-  return `${all}中，${late} 条延迟存证，最长延迟 ${days} 天；无法证明存证前是否改动。`
+  return `${all}中，${late} 条延迟存证，最长延迟 ${delayDays} 天；无法证明存证前是否改动。`
 }
 
-/** Returns the full sentence that clerks, judges and borrowers see, on screen and in print. */
-export const recordingSentence = (e: RecordingTime): string => {
-  if (!e.fixed) return '该材料未存证，其形成时间和是否改动需以其他方式证明。'
-  const days = recordingDays(e)
-  if (e.basis) return `为起诉制作，${longDate(e.fixed)}存证。${basisSentence(e.basis, days)}`
-  if (!e.happened) return `发生时间未载明。${longDate(e.fixed)}存证${UNPROVED}`
-  if (days < 0) return `所载发生日期晚于存证日期。${longDate(e.fixed)}存证${UNPROVED}`
-  if (days === 0) return `${longDate(e.happened)}形成，当日存证。`
-  const isSameYear = e.happened.slice(0, 4) === e.fixed.slice(0, 4)
-  const day = isSameYear ? monthDay(e.fixed) : longDate(e.fixed)
-  return `${longDate(e.happened)}形成，延迟 ${days} 天，于${day}存证${UNPROVED}`
+/**
+ * Returns the sentence that says when the evidence arose and how much later it was recorded.
+ * Clerks, judges and borrowers all see this sentence, on screen and in print.
+ */
+export const describeRecordingDelay = (dates: EvidenceRecordingDates): string => {
+  if (!dates.fixed) return '该材料未存证，其形成时间和是否改动需以其他方式证明。'
+  const days = recordingDelayDays(dates)
+  if (dates.basis)
+    return `为起诉制作，${longDate(dates.fixed)}存证。${describeSourceRecordDelay(dates.basis, days)}`
+  if (!dates.happened) return `发生时间未载明。${longDate(dates.fixed)}存证${UNPROVED}`
+  if (days < 0) return `所载发生日期晚于存证日期。${longDate(dates.fixed)}存证${UNPROVED}`
+  if (days === 0) return `${longDate(dates.happened)}形成，当日存证。`
+  const isSameYear = dates.happened.slice(0, 4) === dates.fixed.slice(0, 4)
+  const day = isSameYear ? monthDay(dates.fixed) : longDate(dates.fixed)
+  return `${longDate(dates.happened)}形成，延迟 ${days} 天，于${day}存证${UNPROVED}`
 }
 
 const dayInBeijing = (ms: number): string | undefined => {
@@ -78,13 +96,17 @@ const dayInBeijing = (ms: number): string | undefined => {
 }
 
 /** Today's date in Beijing by this device's clock, for pages that have no session. */
-export const today = (): string => dayInBeijing(Date.now())!
+export const todayInBeijing = (): string => dayInBeijing(Date.now())!
 
 /**
- * Reads the event date and the recording date from a verified certificate. For a document made for
- * the suit, the underlying records are marked as unchecked.
+ * Reads the event date and the recording date from a verified certificate. If the certificate is
+ * for a document generated for a lawsuit, that document's source records are marked as not checked.
  */
-export const recordingTimeOf = ({ entry, disclosed, proven_time }: Report): RecordingTime => {
+export const recordingDatesFromReport = ({
+  entry,
+  disclosed,
+  proven_time,
+}: Report): EvidenceRecordingDates => {
   const fixed = proven_time ? dayInBeijing(proven_time * 1000) : undefined
   if (entry?.kind === 'case.exhibit')
     return { fixed, basis: { records: 0, at_once: 0, days: 0, checked: false } }
@@ -95,8 +117,8 @@ export const recordingTimeOf = ({ entry, disclosed, proven_time }: Report): Reco
 }
 
 /** Returns the date range, including today, that all evidence timelines in a list share. */
-export const axisOf = (
-  list: (RecordingTime | undefined)[],
+export const timelineDateRange = (
+  list: (EvidenceRecordingDates | undefined)[],
   today: string,
 ): { from: string; to: string } => {
   const days = list.flatMap((e) => [e?.happened, e?.fixed, e?.basis?.since])

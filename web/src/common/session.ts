@@ -4,7 +4,7 @@ import { ref, shallowRef } from 'vue'
 export interface Session {
   user: string
   person: string
-  /** Only selects the menu. All other checks use `may`. */
+  /** The role only selects the menu. Permissions are checked with `hasPermission`. */
   role: string
   role_label: string
   /** The name of the organisation: the bank's branch, or the court. */
@@ -12,18 +12,21 @@ export interface Session {
   place: string
   csrf: string
   today: string
-  /** The actions that the user's role permits, as named by x-act in the OpenAPI documents. */
+  /**
+   * The permissions of the user's role. Their names are the x-act values in the OpenAPI documents.
+   */
   may: string[]
   /** Warnings about accounts, shown at the top of every page. */
   notices?: string[]
 }
 
 export const session = shallowRef<Session | null>(null)
-export const may = (act: string): boolean => !!session.value?.may.includes(act)
+export const hasPermission = (permission: string): boolean =>
+  !!session.value?.may.includes(permission)
 /** True while the sign-in dialog covers the page. The page keeps what was typed. */
-export const isAsked = ref(false)
+export const isSignInShown = ref(false)
 /** The body of the last 401 response: why the session ended, and what a sign-in requires. */
-export const signedOut = shallowRef<{
+export const signInRequirements = shallowRef<{
   code?: string
   asks_code?: boolean
   uses_directory?: boolean
@@ -34,14 +37,14 @@ const waiting: (() => void)[] = []
 /** Resolves once somebody has signed in. */
 export const askToSignIn = (): Promise<void> =>
   new Promise((done) => {
-    isAsked.value = true
+    isSignInShown.value = true
     waiting.push(done)
   })
 
-export const signedIn = (who: Session): void => {
+export const completeSignIn = (newSession: Session): void => {
   // Reload if a different user signed in, so that the previous user's page is not shown.
-  if (session.value && session.value.user !== who.user) return location.reload()
-  session.value = who
-  isAsked.value = false
+  if (session.value && session.value.user !== newSession.user) return location.reload()
+  session.value = newSession
+  isSignInShown.value = false
   for (const done of waiting.splice(0)) done()
 }

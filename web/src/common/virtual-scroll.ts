@@ -7,25 +7,25 @@ import { isPrinting } from './print'
  */
 export function useVirtualScroll<T>(
   rows: Ref<T[]>,
-  height: number,
-  body: Ref<HTMLElement | undefined>,
-  spare = 12,
+  rowHeight: number,
+  tableBody: Ref<HTMLElement | undefined>,
+  extraRows = 12,
 ) {
   const start = ref(0),
     fits = ref(40)
-  const look = () => {
-    const top = body.value?.getBoundingClientRect().top ?? 0
-    start.value = Math.max(0, Math.floor(-top / height) - spare)
-    fits.value = Math.ceil(innerHeight / height) + 2 * spare
+  const updateVisibleRange = () => {
+    const top = tableBody.value?.getBoundingClientRect().top ?? 0
+    start.value = Math.max(0, Math.floor(-top / rowHeight) - extraRows)
+    fits.value = Math.ceil(innerHeight / rowHeight) + 2 * extraRows
   }
   onMounted(() => {
-    look()
-    addEventListener('scroll', look, { passive: true })
-    addEventListener('resize', look)
+    updateVisibleRange()
+    addEventListener('scroll', updateVisibleRange, { passive: true })
+    addEventListener('resize', updateVisibleRange)
   })
   onUnmounted(() => {
-    removeEventListener('scroll', look)
-    removeEventListener('resize', look)
+    removeEventListener('scroll', updateVisibleRange)
+    removeEventListener('resize', updateVisibleRange)
   })
   const first = computed(() => (isPrinting.value ? 0 : start.value))
   const last = computed(() =>
@@ -34,7 +34,7 @@ export function useVirtualScroll<T>(
   return {
     first,
     shown: computed(() => rows.value.slice(first.value, last.value)),
-    before: computed(() => first.value * height),
-    after: computed(() => (rows.value.length - last.value) * height),
+    before: computed(() => first.value * rowHeight),
+    after: computed(() => (rows.value.length - last.value) * rowHeight),
   }
 }

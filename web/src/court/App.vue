@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, onMounted, onUnmounted, watch } from 'vue'
-import { sentTimes } from '../common/pending-actions'
-import { unwrap } from '../common/client'
-import DeskLayout, { type NavItem } from '../common/DeskLayout.vue'
+import { sendAttemptCount } from '../common/pending-actions'
+import { getDataOrThrow } from '../common/client'
+import StaffLayout, { type NavItem } from '../common/StaffLayout.vue'
 import PendingActions from '../common/PendingActions.vue'
-import { useLoad } from '../common/load'
-import { may, session } from '../common/session'
+import { useLoad } from '../common/use-load'
+import { hasPermission, session } from '../common/session'
 import ChainNotice from './ui/ChainNotice.vue'
 import { court } from './client'
 import { closeDropdowns } from './ui/dropdowns'
@@ -15,20 +15,20 @@ import { officeEntries } from './menu'
 import { menuPathOf } from './appeals/appealed-cases'
 
 const { data: counts, reload } = useLoad(
-  async () => (may('desk.read') ? unwrap(court.GET('/api/counts')) : undefined),
+  async () => (hasPermission('desk.read') ? getDataOrThrow(court.GET('/api/counts')) : undefined),
   20,
 )
-watch([sentTimes, session], reload)
+watch([sendAttemptCount, session], reload)
 
 const caseEntries = computed<NavItem[]>(() => [
-  ...(may('desk.rule') ? [{ to: '/cases', name: '我的案件' }] : []),
-  { to: '/', name: '立案审查', count: counts.value?.decide, hot: !!counts.value?.today },
+  ...(hasPermission('desk.rule') ? [{ to: '/cases', name: '我的案件' }] : []),
+  { to: '/', name: '立案审查', count: counts.value?.decide, isUrgent: !!counts.value?.today },
   { to: '/supplements', name: '待补正', count: counts.value?.supplement },
   { to: '/approved', name: '待分配案号', count: counts.value?.approved },
   ...(counts.value?.told
-    ? [{ to: '/told', name: '待补登', count: counts.value.told, hot: true }]
+    ? [{ to: '/told', name: '待补登', count: counts.value.told, isUrgent: true }]
     : []),
-  ...(may('desk.decide')
+  ...(hasPermission('desk.decide')
     ? [
         { to: '/notices', name: '待发受理通知书', count: counts.value?.notice },
         { to: '/forwards', name: '送达和转送' },
@@ -38,11 +38,11 @@ const caseEntries = computed<NavItem[]>(() => [
   ...(counts.value?.appeals === undefined
     ? []
     : [{ to: '/appeals', name: '二审案件', count: counts.value.appeals }]),
-  { to: '/accepted', name: '已立案', gap: true },
+  { to: '/accepted', name: '已立案', startsGroup: true },
   { to: '/closed', name: '已退回或撤回' },
   { to: '/transfers', name: '移送记录' },
 ])
-const nav = computed(() => (may('desk.read') ? caseEntries.value : officeEntries()))
+const nav = computed(() => (hasPermission('desk.read') ? caseEntries.value : officeEntries()))
 const MOVES: [string, string][] = [
   ['J K', '下一件，上一件'],
   ['Enter', '打开或发出'],
@@ -58,28 +58,28 @@ const CLERKS: [string, string][] = [
   ['T', '移送'],
   ['Z', '撤销最近的决定（作出后 10 秒内）'],
 ]
-const keys = computed(() => [...MOVES, ...(may('desk.decide') ? CLERKS : JUDGES)])
+const keys = computed(() => [...MOVES, ...(hasPermission('desk.decide') ? CLERKS : JUDGES)])
 const closeMenus = (event: MouseEvent) => closeDropdowns(event.target as Node)
 onMounted(() => addEventListener('click', closeMenus))
 onUnmounted(() => removeEventListener('click', closeMenus))
 </script>
 
 <template>
-  <DeskLayout
+  <StaffLayout
     side="court"
     house="法院受理"
     :nav="nav"
-    :find-at="!session || may('desk.read') ? '/find' : undefined"
+    :find-at="!session || hasPermission('desk.read') ? '/find' : undefined"
     find-hint="姓名、案号、证件号、合同号、证据编号"
     is-find-private
     :keys="keys"
     :menu-path="menuPathOf($route.path)"
     :chapter="helpFor(menuPathOf($route.path))"
   >
-    <ChainNotice v-if="may('desk.read')" />
+    <ChainNotice v-if="hasPermission('desk.read')" />
     <!-- The key resets a case's pages, so that no state carries over from the previous case. -->
     <RouterView :key="$route.path.startsWith('/cases/') ? $route.path : ''" />
     <PendingActions :name-in="defendantsOf" />
     <template #foot>按 <b>?</b> 查看快捷键</template>
-  </DeskLayout>
+  </StaffLayout>
 </template>

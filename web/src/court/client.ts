@@ -1,5 +1,5 @@
 import type { paths } from '../api/court'
-import { makeClient } from '../common/client'
+import { createApiClient } from '../common/client'
 
 /** The API client of the courts' staff UI. */
-export const court = makeClient<paths>()
+export const court = createApiClient<paths>()

@@ -1,4 +1,4 @@
-import { may } from '../common/session'
+import { hasPermission } from '../common/session'
 
 /** Maps paths to chapters of the manuals. The first matching pattern wins. */
 const CHAPTERS: [RegExp, string][] = [
@@ -25,6 +25,6 @@ export const helpFor = (path: string): string => {
   const chapter = CHAPTERS.find(([pattern]) => pattern.test(path))?.[1]
   if (chapter) return chapter
   if (path.startsWith('/cases'))
-    return may('desk.rule') ? 'court.html#法官办理案件' : 'court.html#登记案件进展'
+    return hasPermission('desk.rule') ? 'court.html#法官办理案件' : 'court.html#登记案件进展'
   return 'court.html'
 }

@@ -1,4 +1,4 @@
-import { may } from '../common/session'
+import { hasPermission } from '../common/session'
 
 /** The menu for roles that cannot open cases, such as administrators and supervisors. */
 export const officeEntries = () =>
@@ -7,4 +7,4 @@ export const officeEntries = () =>
     { to: '/log', name: '操作日志', act: 'log.read' },
     { to: '/accounts', name: '人员与权限', act: 'account.read' },
     { to: '/me', name: '我的账号', act: 'account.self' },
-  ].filter(({ act }) => may(act))
+  ].filter(({ act }) => hasPermission(act))

@@ -3,16 +3,19 @@ import createClient from 'openapi-fetch'
 import { computed, ref } from 'vue'
 import type { components, paths } from '../api/bank'
 import EmptyState from '../common/EmptyState.vue'
-import { longDate, longTime, yuan } from '../common/format'
-import { downloadUrl } from '../common/file-view'
-import { useLoad } from '../common/load'
-import { busySentence } from './busy'
+import { longDate, longDateTime, formatYuan } from '../common/format'
+import { downloadUrl } from '../common/file-view-urls'
+import { useLoad } from '../common/use-load'
+import { rateLimitMessage } from './server-busy'
 
-/** The bank's public declaration about this service, its complaint contacts and monthly figures. */
+/**
+ * This page shows the bank's public declaration about the service, its complaint contacts and its
+ * monthly statistics.
+ */
 const busy = ref('')
 const { data, error } = useLoad(async () => {
   const answer = await createClient<paths>({ baseUrl: location.origin }).GET('/api/about')
-  busy.value = busySentence(answer)
+  busy.value = rateLimitMessage(answer)
   const { data } = answer
   if (!data) throw new Error('refused')
   return data
@@ -20,11 +23,11 @@ const { data, error } = useLoad(async () => {
 const declared = computed(() => data.value?.declaration)
 
 const WITHHELD = '不予公布'
-const validity = (until: string | undefined, now: string) =>
+const describeValidityPeriod = (until: string | undefined, now: string) =>
   until
     ? `有效期至${longDate(until)}${until < now.slice(0, 10) ? '（已过期）' : ''}`
     : '未登记有效期'
-const factsOf = (m: components['schemas']['MonthFigures']) => ({
+const formatMonthlyFigures = (m: components['schemas']['MonthFigures']) => ({
   固证记录: `${m.records} 条`,
   一分钟内固证: m.records ? `${Math.floor((m.within_minute * 1000) / m.records) / 10}%` : '—',
   收到投诉: m.grievances === undefined ? WITHHELD : `${m.grievances} 件`,
@@ -34,7 +37,7 @@ const factsOf = (m: components['schemas']['MonthFigures']) => ({
     ? '次月公布'
     : m.paid_fen === undefined
       ? WITHHELD
-      : `${yuan((m.paid_fen / 100).toFixed(2))} 元`,
+      : `${formatYuan((m.paid_fen / 100).toFixed(2))} 元`,
   暂停新业务: `${Math.ceil(m.stopped_s / 360) / 10} 小时`,
   '事件（一般、较大、重大、特别重大）': `${m.incidents} 起`,
 })
@@ -63,7 +66,7 @@ const factsOf = (m: components['schemas']['MonthFigures']) => ({
       </p>
       <h2>运行情况</h2>
       <p class="soft">
-        截至 {{ longTime(data.figures.at) }}。为保护个人信息，涉及不足 5 人的数字不予公布。
+        截至 {{ longDateTime(data.figures.at) }}。为保护个人信息，涉及不足 5 人的数字不予公布。
       </p>
       <dl class="panel">
         <div>
@@ -88,7 +91,7 @@ const factsOf = (m: components['schemas']['MonthFigures']) => ({
       <section v-for="m in data.figures.months" :key="m.month">
         <h3>{{ m.month.slice(0, 4) }}年{{ +m.month.slice(5) }}月</h3>
         <dl class="panel">
-          <div v-for="(says, name) in factsOf(m)" :key="name">
+          <div v-for="(says, name) in formatMonthlyFigures(m)" :key="name">
             <dt>{{ name }}</dt>
             <dd>{{ says }}</dd>
           </div>
@@ -108,7 +111,7 @@ const factsOf = (m: components['schemas']['MonthFigures']) => ({
         </p>
         <h2>评估</h2>
         <p v-for="one in declared.assessments" :key="one.name">
-          {{ one.name }}：{{ validity(one.until, data.figures.at) }}
+          {{ one.name }}：{{ describeValidityPeriod(one.until, data.figures.at) }}
         </p>
         <h2 v-if="declared.changes.length">变更记录</h2>
         <p v-for="(one, i) in declared.changes" :key="i">{{ longDate(one.on) }}：{{ one.what }}</p>

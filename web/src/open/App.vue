@@ -4,17 +4,17 @@ import { useRoute } from 'vue-router'
 import HelpLink from '../common/HelpLink.vue'
 import LogoSeal from '../common/LogoSeal.vue'
 import { useLanguage, useTranslations } from './language'
-import { house } from './client'
+import { hostOrganisationName } from './client'
 
 const route = useRoute()
 const language = useLanguage()
 const t = useTranslations()
 const main = ref<HTMLElement>()
-const turned = computed(() => ({
+const otherLanguageRoute = computed(() => ({
   path: route.path,
   query: { ...route.query, lang: language.value === 'en' ? undefined : 'en' },
 }))
-const to = (path: string) => ({ path, query: { lang: route.query.lang } })
+const routeKeepingLanguage = (path: string) => ({ path, query: { lang: route.query.lang } })
 const page = computed(() => {
   if (route.path === '/about') return { name: '服务公示', help: 'auditor.html#查看服务公示' }
   if (route.path === '/chain') return { name: t.value.chain, help: 'verify.html#查看链上状态' }
@@ -29,18 +29,22 @@ watchEffect(() => {
 <template>
   <a class="skip" href="#main" @click.prevent="main?.focus()">{{ t.skip }}</a>
   <header>
-    <RouterLink class="brand" :to="to('/verify')"
+    <RouterLink class="brand" :to="routeKeepingLanguage('/verify')"
       ><LogoSeal :size="28" /><b>{{ t.brand }}</b></RouterLink
     >
     <nav :aria-label="t.menu">
-      <RouterLink :to="to('/verify')">{{ t.verify }}</RouterLink><RouterLink :to="to('/chain')">{{
-        t.chain
-      }}</RouterLink>
+      <RouterLink :to="routeKeepingLanguage('/verify')">{{ t.verify }}</RouterLink><RouterLink
+        :to="routeKeepingLanguage('/chain')"
+        >{{ t.chain }}</RouterLink
+      >
     </nav>
-    <span v-if="house" class="by">{{ t.by(house) }}</span>
-    <RouterLink class="lang no-print" :to="turned" :lang="language === 'en' ? 'zh-CN' : 'en'">{{
-      t.other
-    }}</RouterLink>
+    <span v-if="hostOrganisationName" class="by">{{ t.by(hostOrganisationName) }}</span>
+    <RouterLink
+      class="lang no-print"
+      :to="otherLanguageRoute"
+      :lang="language === 'en' ? 'zh-CN' : 'en'"
+      >{{ t.other }}</RouterLink
+    >
     <HelpLink :chapter="page.help" :label="t.help" />
   </header>
   <main id="main" ref="main" tabindex="-1">

@@ -3,21 +3,23 @@ import { computed } from 'vue'
 import StatusBadge, { type Tone } from '../common/StatusBadge.vue'
 import type { components } from '../api/open'
 import { useTranslations } from './language'
-import { memberName } from './names'
+import { memberDisplayName } from './member-names'
 
 const props = defineProps<{ chain: components['schemas']['Chain'] }>()
-const words = useTranslations()
-const t = computed(() => words.value.chainWords)
+const translations = useTranslations()
+const t = computed(() => translations.value.chainWords)
 const TONES: Record<string, Tone> = { level: 'ok', behind: 'warn', silent: 'warn' }
 /**
- * Returns a chain member's status badge. A responding member whose membership is not `active` shows
- * its membership status instead of its node's state.
+ * Returns a chain member's status badge. It normally shows the state of the member's node. If the
+ * node responds but the membership is not active (suspended, for example), it shows the membership
+ * status instead.
  */
-const stateOf = (m: components['schemas']['Member']): { tone: Tone; word: string } =>
+const memberStatusBadge = (m: components['schemas']['Member']): { tone: Tone; word: string } =>
   m.standing === 'active' || m.state === 'silent'
     ? { tone: TONES[m.state]!, word: t.value.memberState[m.state] }
     : { tone: 'warn', word: t.value.standing[m.standing] }
-const behindBy = (size: number) => words.value.count(Math.max(0, props.chain.size - size))
+const formatEntriesBehind = (memberLogSize: number) =>
+  translations.value.count(Math.max(0, props.chain.size - memberLogSize))
 </script>
 
 <template>
@@ -35,20 +37,22 @@ const behindBy = (size: number) => words.value.count(Math.max(0, props.chain.siz
       </thead>
       <tbody>
         <tr v-for="m in chain.members" :key="m.name">
-          <td translate="no">{{ memberName(m.name) }}</td>
+          <td translate="no">{{ memberDisplayName(m.name) }}</td>
           <template v-if="m.size > 0">
-            <td class="right num">{{ words.count(m.size) }}</td>
-            <td class="right num wide">{{ behindBy(m.size) }}</td>
-            <td class="right num">{{ words.moment(m.time) }}</td>
+            <td class="right num">{{ translations.count(m.size) }}</td>
+            <td class="right num wide">{{ formatEntriesBehind(m.size) }}</td>
+            <td class="right num">{{ translations.moment(m.time) }}</td>
           </template>
           <template v-else>
             <td colspan="2" class="right soft">{{ t.notSeen }}</td>
             <td class="wide"></td>
           </template>
           <td>
-            <StatusBadge :tone="stateOf(m).tone" plain>{{ stateOf(m).word }}</StatusBadge>
+            <StatusBadge :tone="memberStatusBadge(m).tone" plain>{{
+              memberStatusBadge(m).word
+            }}</StatusBadge>
             <span v-if="m.silent_since > 0" class="soft since">
-              {{ t.since(words.moment(m.silent_since)) }}
+              {{ t.since(translations.moment(m.silent_since)) }}
             </span>
           </td>
         </tr>

@@ -1,31 +1,32 @@
 <script setup lang="ts">
 import type { Report, Result } from 'verify-core'
-import { kinds } from 'virtual:program-words'
+import { kinds } from 'virtual:verifier-texts'
 import { computed } from 'vue'
-import { yuan } from '../common/format'
+import { formatYuan } from '../common/format'
 import { useTranslations } from './language'
-import { memberName } from './names'
-import { disclosedRows } from './read-fields'
-import { escapeInvisible } from './text'
+import { memberDisplayName } from './member-names'
+import { scannedFieldsInDisclosure } from './scanned-fields'
+import { escapeInvisible } from './escape-invisible'
 
 /** Shows a certificate's disclosed values as recorded. None is shown for a failed certificate. */
 const props = defineProps<{ report: Report; result: Result }>()
 const t = useTranslations()
 
-interface FileValue {
+interface DisclosedFileInfo {
   name: string
   size: number
   sm3: string
   sha256: string
 }
-const asText = (value: unknown) =>
+const toEscapedText = (value: unknown) =>
   escapeInvisible(typeof value === 'string' ? value : JSON.stringify(value))
 /** Formats a value, as in 120000.00 → 120,000.00 元. A malformed value is left unchanged. */
-const readable = (field: string, text: string): string => {
-  // A signature's time has the type text, because a signer may write anything there.
-  if (field === 'signature.time') return readable('occurred_at', text)
+const formatDisclosedValue = (field: string, text: string): string => {
+  // A signature's time is declared as free text, because a signer may write anything there. Format
+  // it like any other timestamp if it is a valid one.
+  if (field === 'signature.time') return formatDisclosedValue('occurred_at', text)
   const type = kinds[props.report.entry!.kind]?.types[field] ?? kinds.common?.types[field]
-  if (type === 'money' && /^-?\d+\.\d\d$/.test(text)) return t.value.money(yuan(text))
+  if (type === 'money' && /^-?\d+\.\d\d$/.test(text)) return t.value.money(formatYuan(text))
   if (type === 'rate' && /^\d+(\.\d+)?$/.test(text)) return `${text}%`
   const isDay = type === 'date' && /^\d{4}-\d\d-\d\d$/.test(text)
   const isTime = type === 'time' && /T\d\d:\d\d:\d\d(\.0+)?\+08:00$/.test(text)
@@ -38,9 +39,9 @@ const rows = computed(() =>
   Object.entries(props.report.disclosed).map(([name, value]) => ({
     name,
     label: escapeInvisible(t.value.fieldName(props.report.entry!.kind, name)),
-    file: name.startsWith('file/') ? (value as FileValue) : undefined,
-    parts: disclosedRows(props.report.entry!.kind, name, value),
-    text: readable(name, asText(value)),
+    file: name.startsWith('file/') ? (value as DisclosedFileInfo) : undefined,
+    parts: scannedFieldsInDisclosure(props.report.entry!.kind, name, value),
+    text: formatDisclosedValue(name, toEscapedText(value)),
   })),
 )
 </script>
@@ -73,7 +74,7 @@ const rows = computed(() =>
         <dt>{{ t.kind }}</dt>
         <dd>{{ t.kindName(report.entry.kind) }}</dd>
         <dt>{{ t.org }}</dt>
-        <dd translate="no">{{ memberName(report.entry.org) }}</dd>
+        <dd translate="no">{{ memberDisplayName(report.entry.org) }}</dd>
         <dt>{{ t.id }}</dt>
         <dd class="mono" translate="no">{{ report.entry.id }}</dd>
         <dt>{{ t.fingerprint }}</dt>

@@ -1,28 +1,31 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useRoute } from 'vue-router'
-import ChainLookup from './ChainLookup.vue'
-import Verify from './Verify.vue'
+import FingerprintLookup from './FingerprintLookup.vue'
+import VerificationForm from './VerificationForm.vue'
 
-/** The online verification page. It adds the lookup of a printed code, which needs the network. */
+/**
+ * This is the online verification page. It combines file verification with the lookup of a code
+ * printed on a document, which needs the network.
+ */
 const route = useRoute()
 const isLookedUp = ref(false)
 </script>
 
 <template>
-  <Verify :is-looked-up="isLookedUp">
+  <VerificationForm :is-looked-up="isLookedUp">
     <template #first
-      ><ChainLookup v-if="route.hash" class="lookup" :code="route.hash.slice(1)"
+      ><FingerprintLookup v-if="route.hash" class="lookup" :code="route.hash.slice(1)"
     /></template>
     <template #lookup="{ photo, isEmpty }">
-      <ChainLookup
+      <FingerprintLookup
         v-if="!isEmpty || !route.hash"
         :class="isEmpty ? 'lookup' : 'below'"
         :photo="photo"
         @leads="isLookedUp = $event"
       />
     </template>
-  </Verify>
+  </VerificationForm>
 </template>
 
 <style scoped>

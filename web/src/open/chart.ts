@@ -7,29 +7,34 @@ import type { Translations } from './translations'
 
 use([BarChart, LineChart, GridComponent, TooltipComponent, CanvasRenderer])
 
-type Hour = components['schemas']['Hour']
-const token = (name: string) =>
+type HourlyChainStats = components['schemas']['Hour']
+const readCssVariable = (name: string) =>
   getComputedStyle(document.documentElement).getPropertyValue(name).trim()
-const clock = (seconds: number) => new Date((seconds + 8 * 3600) * 1000).toISOString().slice(11, 16)
+const formatBeijingHourMinute = (seconds: number) =>
+  new Date((seconds + 8 * 3600) * 1000).toISOString().slice(11, 16)
 
 /**
  * Draws the entries of each hour as bars, and above them each hour's longest latency, if measured.
  * Tooltips are rich text, because HTML tooltips need inline styles, which the security policy
  * forbids.
  */
-export const draw = (
-  box: HTMLElement,
-  hours: Hour[],
-  t: Translations['chainWords'],
+export const drawHourlyChart = (
+  container: HTMLElement,
+  hours: HourlyChainStats[],
+  labels: Translations['chainWords'],
 ): (() => void) => {
-  const chart = init(box)
+  const chart = init(container)
   const isTimed = hours.some((hour) => hour.slowest_ms !== null)
-  const text = { color: token('--ink-3'), fontFamily: token('--sans'), fontSize: 12 }
-  const line = { lineStyle: { color: token('--line') } }
+  const text = {
+    color: readCssVariable('--ink-3'),
+    fontFamily: readCssVariable('--sans'),
+    fontSize: 12,
+  }
+  const line = { lineStyle: { color: readCssVariable('--line') } }
   const x = (gridIndex: number, show: boolean) => ({
     type: 'category' as const,
     gridIndex,
-    data: hours.map((hour) => clock(hour.from)),
+    data: hours.map((hour) => formatBeijingHourMinute(hour.from)),
     axisTick: { show: false },
     axisLine: line,
     axisLabel: { ...text, show },
@@ -45,20 +50,20 @@ export const draw = (
     splitLine: line,
   })
   const waits = {
-    name: t.slowest,
+    name: labels.slowest,
     type: 'line' as const,
     data: hours.map((h) => (h.slowest_ms === null ? null : h.slowest_ms / 1000)),
     symbolSize: 5,
-    lineStyle: { color: token('--warn'), width: 2 },
-    itemStyle: { color: token('--warn') },
+    lineStyle: { color: readCssVariable('--warn'), width: 2 },
+    itemStyle: { color: readCssVariable('--warn') },
   }
   const bars = (axis: number) => ({
-    name: t.fixed,
+    name: labels.fixed,
     type: 'bar' as const,
     xAxisIndex: axis,
     yAxisIndex: axis,
     data: hours.map((hour) => hour.added),
-    itemStyle: { color: token('--brand') },
+    itemStyle: { color: readCssVariable('--brand') },
     barWidth: '62%',
   })
   const grid = { left: 52, right: 8 }
@@ -73,13 +78,13 @@ export const draw = (
             { ...grid, top: 166, height: 96 },
           ],
           xAxis: [x(0, false), x(1, true)],
-          yAxis: [y(0, t.seconds, 0), y(1, t.entries, 1)],
+          yAxis: [y(0, labels.seconds, 0), y(1, labels.entries, 1)],
           series: [waits, bars(1)],
         }
       : {
           grid: [{ ...grid, top: 30, height: 96 }],
           xAxis: [x(0, true)],
-          yAxis: [y(0, t.entries, 1)],
+          yAxis: [y(0, labels.entries, 1)],
           series: [bars(0)],
         }),
   })

@@ -1,16 +1,16 @@
 import createClient from 'openapi-fetch'
 import { ref } from 'vue'
 import type { paths } from '../api/open'
-import { memberNames } from './names'
+import { memberNames } from './member-names'
 
 export const open = createClient<paths>({ baseUrl: location.origin })
 
 /** The name of the organisation that serves these pages. Empty until it has loaded. */
-export const house = ref('')
+export const hostOrganisationName = ref('')
 void open
   .GET('/open/api/house')
   .then(({ data }) => {
-    house.value = data?.name ?? ''
+    hostOrganisationName.value = data?.name ?? ''
     memberNames.value = new Map(Object.entries(data?.member_names ?? {}))
   })
   .catch(() => {})

@@ -1,6 +1,6 @@
 import { computed, type ComputedRef } from 'vue'
 import { useRoute } from 'vue-router'
-import { words, type Language, type Translations } from './translations'
+import { translationsByLanguage, type Language, type Translations } from './translations'
 
 /** The page's language. It is part of the URL, so that a link preserves it. */
 export const useLanguage = (): ComputedRef<Language> => {
@@ -9,5 +9,5 @@ export const useLanguage = (): ComputedRef<Language> => {
 }
 export const useTranslations = (): ComputedRef<Translations> => {
   const language = useLanguage()
-  return computed(() => words[language.value])
+  return computed(() => translationsByLanguage[language.value])
 }

@@ -9,7 +9,7 @@ const router = createRouter({
   history: createWebHistory(),
   routes: [
     { path: '/verify', component: VerifyPage },
-    { path: '/chain', component: () => import('./Chain.vue') },
+    { path: '/chain', component: () => import('./ChainStatusPage.vue') },
     { path: '/about', component: () => import('./About.vue') },
     { path: '/:rest(.*)', redirect: '/verify' },
   ],
@@ -17,7 +17,8 @@ const router = createRouter({
 })
 createApp(App).use(router).mount('#app')
 
-// Each public page has its own scope, so that the worker never caches the staff UI on this host.
+// Register the service worker separately for each public page, so that it never caches the staff UI
+// on the same host.
 if ('serviceWorker' in navigator)
   for (const scope of ['/verify', '/chain'])
     void navigator.serviceWorker.register('/open-worker.js', { scope }).catch(() => {})

@@ -1,14 +1,17 @@
 import { prepareZXingModule, readBarcodes } from 'zxing-wasm/reader'
 import wasmUrl from 'zxing-wasm/reader/zxing_reader.wasm?url'
-import { lookupCodeOf } from './lookup-code'
+import { parseLookupCode } from './fingerprint-lookup-code'
 
 prepareZXingModule({ overrides: { locateFile: () => wasmUrl } })
 
-/** Lengths of the picture's longer side. Whether a blurred code is read depends on its scale. */
+/**
+ * The sizes, in pixels of the longer side, to which the photograph is scaled in turn. A blurred QR
+ * code may be readable at one scale only.
+ */
 const SIDES_PX = [2400, 4000, 3200, 1600]
 
 /** Reads the lookup code from a photograph, on this device. */
-export const readLookupCode = async (photo: File): Promise<string | undefined> => {
+export const readQrLookupCode = async (photo: File): Promise<string | undefined> => {
   const image = new Image()
   image.src = URL.createObjectURL(photo)
   await image.decode().finally(() => URL.revokeObjectURL(image.src))
@@ -22,7 +25,7 @@ export const readLookupCode = async (photo: File): Promise<string | undefined> =
     const found = await readBarcodes(context.getImageData(0, 0, width, height), {
       formats: ['QRCode'],
     })
-    const code = found.map(({ text }) => lookupCodeOf(text)).find(Boolean)
+    const code = found.map(({ text }) => parseLookupCode(text)).find(Boolean)
     if (code) return code
   }
   return undefined

@@ -1,23 +1,30 @@
-import { checks, kinds, reasons, remedies } from 'virtual:program-words'
-import { recordingDays, recordingSentence, type RecordingTime } from '../common/recording-time'
-
 /**
- * The texts of the public pages in Chinese and English. Both objects have the same type, so no
- * translation can be missing. Check names, reasons and next steps come from `guzheng verify`.
+ * The texts of the public pages in Chinese and English. Both languages have the same type, so no
+ * translation can be missing. The names of the checks, the failure reasons and the advice are
+ * shared with `guzheng verify`.
  */
+import { checks, kinds, reasons, remedies } from 'virtual:verifier-texts'
+import {
+  recordingDelayDays,
+  describeRecordingDelay,
+  type EvidenceRecordingDates,
+} from '../common/recording-time'
 
-const day = (seconds: number) =>
-  new Date((seconds + 8 * 3600) * 1000).toISOString().slice(0, 10).split('-').map(Number) as [
+const beijingYearMonthDay = (unixSeconds: number) =>
+  new Date((unixSeconds + 8 * 3600) * 1000).toISOString().slice(0, 10).split('-').map(Number) as [
     number,
     number,
     number,
   ]
-const clock = (seconds: number) => new Date((seconds + 8 * 3600) * 1000).toISOString().slice(11, 19)
-const isToday = (seconds: number) => day(seconds).join() === day(Date.now() / 1000).join()
+const formatBeijingTimeOfDay = (unixSeconds: number) =>
+  new Date((unixSeconds + 8 * 3600) * 1000).toISOString().slice(11, 19)
+const isToday = (unixSeconds: number) =>
+  beijingYearMonthDay(unixSeconds).join() === beijingYearMonthDay(Date.now() / 1000).join()
 const MONTHS =
   'January February March April May June July August September October November December'.split(' ')
-const count = (n: number) => n.toLocaleString('en-US')
-const plural = (n: number, one: string) => `${count(n)} ${one}${n === 1 ? '' : 's'}`
+const formatCount = (n: number) => n.toLocaleString('en-US')
+const formatCountWithNoun = (n: number, singular: string) =>
+  `${formatCount(n)} ${singular}${n === 1 ? '' : 's'}`
 
 const zh = {
   brand: '固证',
@@ -32,11 +39,12 @@ const zh = {
   colon: '：',
   stop: '。',
   between: '', // the separator between sentences
-  count,
-  date: (s: number) => ((d) => `${d[0]}年${d[1]}月${d[2]}日`)(day(s)),
-  time: (s: number) => ((d) => `${d[0]}年${d[1]}月${d[2]}日 ${clock(s)}`)(day(s)),
+  count: formatCount,
+  date: (s: number) => ((d) => `${d[0]}年${d[1]}月${d[2]}日`)(beijingYearMonthDay(s)),
+  time: (s: number) =>
+    ((d) => `${d[0]}年${d[1]}月${d[2]}日 ${formatBeijingTimeOfDay(s)}`)(beijingYearMonthDay(s)),
   /** A time of day, with the date unless it is today. */
-  moment: (s: number): string => (isToday(s) ? clock(s) : zh.time(s)),
+  moment: (s: number): string => (isToday(s) ? formatBeijingTimeOfDay(s) : zh.time(s)),
 
   ask: '核验电子文件是否被改动',
   lead: '提供证书和原件，数秒即可得出结果。无需注册，文件不会离开本设备。',
@@ -55,7 +63,8 @@ const zh = {
   cans: ['文件与存证时是否一致', '文件最迟于何时已存在', '留有记录的法院数量'],
   cannot: '核验不能证明',
   cannots: ['文件内容是否属实', '是否为本人签署', '此后是否另有约定'],
-  working: (done: number, of: number) => `正在核验，第 ${count(done)} 个文件，共 ${count(of)} 个`,
+  working: (done: number, of: number) =>
+    `正在核验，第 ${formatCount(done)} 个文件，共 ${formatCount(of)} 个`,
 
   result: { valid: '有效', invalid: '无效', incomplete: '尚不完整' },
   thing: (files: number) =>
@@ -79,7 +88,10 @@ const zh = {
     '多份证书相互矛盾',
   ],
   changed: '即使仅改动一个字，或经重新保存、打印、扫描为 PDF，也会得出此结果。',
-  /** The verdict for a file that is no certificate or was saved badly. It implies no tampering. */
+  /**
+   * The verdict "cannot be verified", for a file that is not a certificate or was saved
+   * incorrectly. It does not imply tampering.
+   */
   unjudged: '无法核验',
   /** The verdict for a file that cannot be compared with any original of the certificate. */
   uncompared: '未核对',
@@ -110,7 +122,8 @@ const zh = {
     disclosures: (n: number) => (n === 0 ? '证书未披露内容' : `${n} 项均与存证时一致`),
     files: (n: number) =>
       n === 0 ? '证书未披露文件' : `所提供的${n > 1 ? ` ${n} 份文件均` : '文件'}与存证时一致`,
-    inclusion: (index: number) => `位于账本第 ${count(index)} 号（自 0 起），与法院共签的内容一致`,
+    inclusion: (index: number) =>
+      `位于账本第 ${formatCount(index)} 号（自 0 起），与法院共签的内容一致`,
     checkpoint: (names: string[]) => `${names.length} 家法院已共签：${names.join('、')}`,
     times: (lag: string) => `登记后${lag}完成共签`,
   },
@@ -118,14 +131,14 @@ const zh = {
     ms < 1000
       ? '不到 1 秒'
       : ms < 86400000
-        ? ` ${count(Math.floor(ms / 1000))} 秒`
-        : `约 ${count(Math.floor(ms / 86400000))} 天`,
-  fixed: (e: RecordingTime) => recordingSentence(e),
+        ? ` ${formatCount(Math.floor(ms / 1000))} 秒`
+        : `约 ${formatCount(Math.floor(ms / 86400000))} 天`,
+  fixed: (e: EvidenceRecordingDates) => describeRecordingDelay(e),
   late: (lag: string) => `存证间隔为${lag}，超过该类记录的规定时限，供法官审查时参考。`,
   isLate: '延迟存证',
   isMade: '为起诉制作，原始记录未核对',
   severalMade: (n: number) =>
-    `${count(n)} 份为起诉制作，本页未核对其原始记录是否及时存证。延迟的份数以法院的核验报告为准。`,
+    `${formatCount(n)} 份为起诉制作，本页未核对其原始记录是否及时存证。延迟的份数以法院的核验报告为准。`,
   kindAndTime: '类别和存证时间',
   provedTime: '证明期间',
   original: '原件',
@@ -135,7 +148,7 @@ const zh = {
   onlyEmbedded:
     '本页仅核验该文件内的证书和原件，不含其中的文书，也不含该文件自行显示的内容。请从本页保存原件后阅读。',
   severalLate: (n: number, mayBeMore: boolean) =>
-    `${mayBeMore ? '至少 ' : ''}${count(n)} 份延迟存证，超过规定时限。`,
+    `${mayBeMore ? '至少 ' : ''}${formatCount(n)} 份延迟存证，超过规定时限。`,
   /** The file matches the recorded one, but its own signature was already bad when recorded. */
   badSignature: (detail: string) =>
     `注意：存证时，文件中的电子签名已存在问题。${detail || '签名无效。'}`,
@@ -154,7 +167,7 @@ const zh = {
   fieldName: (kind: string, field: string) =>
     kinds[kind]?.fields[field] ?? kinds.common?.fields[field] ?? field,
   money: (yuan: string) => `${yuan} 元`,
-  fileSays: (bytes: number) => `${count(bytes)} 字节`,
+  fileSays: (bytes: number) => `${formatCount(bytes)} 字节`,
 
   limits: '核验不能证明',
   limit: [
@@ -174,27 +187,28 @@ const zh = {
   print: '打印核验结果',
   printed: (when: string) => `核验于 ${when}（按本机时钟，北京时间）`,
 
-  severalValid: (of: number) => `${count(of)} 份证书均有效`,
+  severalValid: (of: number) => `${formatCount(of)} 份证书均有效`,
   severalInvalid: (n: number, of: number) =>
     n > 0
-      ? `${count(of)} 份证书，${n < of ? `其中 ${count(n)} 份` : '均'}不能采信`
+      ? `${formatCount(of)} 份证书，${n < of ? `其中 ${formatCount(n)} 份` : '均'}不能采信`
       : '存在不符的文件',
-  severalUnjudged: (n: number, of: number) => `${count(of)} 份证书，其中 ${count(n)} 份无法核验`,
-  andUnjudged: (n: number) => `，另有 ${count(n)} 份无法核验`,
-  severalUncompared: (of: number) => `${count(of)} 份证书核验无误，但部分文件无可对照的原件`,
+  severalUnjudged: (n: number, of: number) =>
+    `${formatCount(of)} 份证书，其中 ${formatCount(n)} 份无法核验`,
+  andUnjudged: (n: number) => `，另有 ${formatCount(n)} 份无法核验`,
+  severalUncompared: (of: number) => `${formatCount(of)} 份证书核验无误，但部分文件无可对照的原件`,
   severalIncomplete: (n: number, of: number) =>
-    `${count(of)} 份证书，${n < of ? `其中 ${count(n)} 份` : '均'}缺少材料`,
-  copies: (n: number) => `另有 ${count(n)} 个文件是这些证书的其他形式，已一并核验。`,
+    `${formatCount(of)} 份证书，${n < of ? `其中 ${formatCount(n)} 份` : '均'}缺少材料`,
+  copies: (n: number) => `另有 ${formatCount(n)} 个文件是这些证书的其他形式，已一并核验。`,
   certificate: '证书',
   answer: '结果',
   open: (name: string) => `查看 ${name} 的详细结果`,
   back: '返回全部结果',
-  moreNotes: (n: number) => `另有 ${count(n)} 处`,
+  moreNotes: (n: number) => `另有 ${formatCount(n)} 处`,
   conflict: (reason: string, names: string[]) => `${names.join('、')}：${reason}`,
   absent: (n: number, matters: number) =>
-    `${matters > 1 ? `这 ${count(matters)} 笔贷款` : '该笔贷款'}另有 ${count(n)} 条记录未包含在内。一起案件通常仅使用部分记录。`,
+    `${matters > 1 ? `这 ${formatCount(matters)} 笔贷款` : '该笔贷款'}另有 ${formatCount(n)} 条记录未包含在内。一起案件通常仅使用部分记录。`,
   strays: (names: string[], more: number) =>
-    `未核验：${names.join('、')}${more > 0 ? ` 等 ${count(names.length + more)} 个文件` : ''}。既不是证书，也不是证书所列的原件。`,
+    `未核验：${names.join('、')}${more > 0 ? ` 等 ${formatCount(names.length + more)} 个文件` : ''}。既不是证书，也不是证书所列的原件。`,
 
   noCertificate: '未找到证书',
   noCertificateSays:
@@ -269,12 +283,13 @@ const zh = {
     findPhotoUnchecked: '本页只查询了查询码，未核对照片上的文字。',
     findFound: '链上有该记录：',
     findWitnesses: (names: string[]) => `${names.join('、')} 已共签`,
-    findAt: (index: number, org: string) => `账本第 ${count(index)} 号（自 0 起），由 ${org} 登记`,
+    findAt: (index: number, org: string) =>
+      `账本第 ${formatCount(index)} 号（自 0 起），由 ${org} 登记`,
     findBy: (when: string) => `不晚于 ${when} 存证`,
     findByLater: (when: string) =>
       `仅查询到较晚的一次共签（${when}），实际存证时间可能更早，请查看证书或稍后再查询`,
     findWaits: '待法院共签',
-    findCorrected: (by: number) => `已由第 ${count(by)} 号更正，请以更正后的记录为准`,
+    findCorrected: (by: number) => `已由第 ${formatCount(by)} 号更正，请以更正后的记录为准`,
     findFailed: '查询失败，请稍后重试。',
     members: '各法院',
     member: '机构',
@@ -289,7 +304,7 @@ const zh = {
     lastDay: '过去 24 小时',
     barSays: '每小时存证条数。',
     lineSays: '上图：最长存证用时（秒）。下图：每小时存证条数。',
-    chartSays: (n: number) => `过去 24 小时存证 ${count(n)} 条`,
+    chartSays: (n: number) => `过去 24 小时存证 ${formatCount(n)} 条`,
     seconds: '秒',
     entries: '条',
     slowest: '最长用时（秒）',
@@ -300,7 +315,7 @@ const zh = {
     added: '条数',
     signers: '共签',
     root: '根哈希',
-    total: (n: number) => `共 ${count(n)} 条。链上仅有哈希值，不含姓名、证件号码和金额。`,
+    total: (n: number) => `共 ${formatCount(n)} 条。链上仅有哈希值，不含姓名、证件号码和金额。`,
     noLatest: '暂无已共签的高度',
     noLatestSays: '第一条证据登记后，数秒内将在此显示。',
     failed: '最新状态加载失败',
@@ -310,7 +325,7 @@ const zh = {
 }
 
 /** Turns a field name into an English label: "borrower.id_number" gives "Borrower id number". */
-const plain = (name: string) => {
+const fieldNameToEnglishLabel = (name: string) => {
   const words = name.replace(/[._/]/g, ' ')
   return words.charAt(0).toUpperCase() + words.slice(1)
 }
@@ -328,10 +343,13 @@ const en: typeof zh = {
   colon: ': ',
   stop: '.',
   between: ' ',
-  count,
-  date: (s) => ((d) => `${d[2]} ${MONTHS[d[1] - 1]} ${d[0]}`)(day(s)),
-  time: (s) => ((d) => `${d[2]} ${MONTHS[d[1] - 1]} ${d[0]}, ${clock(s)}`)(day(s)),
-  moment: (s) => (isToday(s) ? clock(s) : en.time(s)),
+  count: formatCount,
+  date: (s) => ((d) => `${d[2]} ${MONTHS[d[1] - 1]} ${d[0]}`)(beijingYearMonthDay(s)),
+  time: (s) =>
+    ((d) => `${d[2]} ${MONTHS[d[1] - 1]} ${d[0]}, ${formatBeijingTimeOfDay(s)}`)(
+      beijingYearMonthDay(s),
+    ),
+  moment: (s) => (isToday(s) ? formatBeijingTimeOfDay(s) : en.time(s)),
 
   ask: 'Has this electronic file been changed?',
   lead: 'Add the certificate and the original: the answer takes seconds. No account, and nothing leaves your device.',
@@ -358,7 +376,7 @@ const en: typeof zh = {
     'whether the signer was that person',
     'whether something else was agreed later',
   ],
-  working: (done, of) => `Checking file ${count(done)} of ${count(of)}`,
+  working: (done, of) => `Checking file ${formatCount(done)} of ${formatCount(of)}`,
 
   result: { valid: 'Valid', invalid: 'Invalid', incomplete: 'Incomplete' },
   thing: (files) =>
@@ -424,19 +442,21 @@ const en: typeof zh = {
             'files that was',
             'files that were',
           ),
-    inclusion: (index) => `Index ${count(index)} (from 0) of the ledger that the courts cosigned`,
-    checkpoint: (names) => `${plural(names.length, 'court')} signed: ${names.join(', ')}`,
+    inclusion: (index) =>
+      `Index ${formatCount(index)} (from 0) of the ledger that the courts cosigned`,
+    checkpoint: (names) =>
+      `${formatCountWithNoun(names.length, 'court')} signed: ${names.join(', ')}`,
     times: (lag) => `Cosigned ${lag} after it was recorded`,
   },
   lag: (ms) =>
     ms < 1000
       ? 'under 1 second'
       : ms < 86400000
-        ? plural(Math.floor(ms / 1000), 'second')
-        : `about ${plural(Math.floor(ms / 86400000), 'day')}`,
+        ? formatCountWithNoun(Math.floor(ms / 1000), 'second')
+        : `about ${formatCountWithNoun(Math.floor(ms / 86400000), 'day')}`,
   fixed: (e) => {
     const unproved = 'Whether it was altered before that cannot be proved.'
-    const days = recordingDays(e)
+    const days = recordingDelayDays(e)
     if (e.basis) return `Made for a suit, fixed on ${e.fixed}. Its records were not checked.`
     if (!e.happened) return `When it happened is not disclosed. Fixed on ${e.fixed}. ${unproved}`
     if (days === 0) return `It happened on ${e.happened} and was fixed that day.`
@@ -447,7 +467,7 @@ const en: typeof zh = {
   isLate: 'fixed late',
   isMade: 'made for the suit, source records not checked',
   severalMade: (n) =>
-    `${count(n)} made for the suit. This page has not checked their source records; the court's verification report has the count of late items.`,
+    `${formatCount(n)} made for the suit. This page has not checked their source records; the court's verification report has the count of late items.`,
   kindAndTime: 'Kind and time of recording',
   provedTime: 'Proved period',
   original: 'Original',
@@ -457,7 +477,7 @@ const en: typeof zh = {
   onlyEmbedded:
     'This page verifies only the certificates and originals inside the file, not its other papers or what it displays. Save the originals from this page to read them.',
   severalLate: (n, mayBeMore) =>
-    `${mayBeMore ? 'At least ' : ''}${count(n)} fixed later than is set for their kind.`,
+    `${mayBeMore ? 'At least ' : ''}${formatCount(n)} fixed later than is set for their kind.`,
   badSignature: (detail) =>
     `Note: when this file was fixed, something was already wrong with the electronic signature in it. ${detail}`,
   isBadSignature: 'electronic signature not in order',
@@ -471,10 +491,10 @@ const en: typeof zh = {
   kind: 'Kind',
   org: 'Recorded by',
   fingerprint: 'Fingerprint',
-  kindName: (kind) => plain(kind),
-  fieldName: (_kind, field) => plain(field),
+  kindName: (kind) => fieldNameToEnglishLabel(kind),
+  fieldName: (_kind, field) => fieldNameToEnglishLabel(field),
   money: (yuan) => `CNY ${yuan}`,
-  fileSays: (bytes) => `${count(bytes)} bytes`,
+  fileSays: (bytes) => `${formatCount(bytes)} bytes`,
 
   limits: 'What is not proved',
   limit: [
@@ -495,28 +515,30 @@ const en: typeof zh = {
   print: 'Print the result',
   printed: (when) => `Checked on ${when} (this device's clock, Beijing time)`,
 
-  severalValid: (of) => `All ${count(of)} certificates`,
+  severalValid: (of) => `All ${formatCount(of)} certificates`,
   severalInvalid: (n, of) =>
     n > 0
-      ? `${count(n)} of ${count(of)} certificates cannot be relied on`
+      ? `${formatCount(n)} of ${formatCount(of)} certificates cannot be relied on`
       : 'A file fits none of them',
-  severalUnjudged: (n, of) => `${count(n)} of ${count(of)} certificates cannot be verified`,
-  andUnjudged: (n) => `, ${count(n)} cannot be verified`,
+  severalUnjudged: (n, of) =>
+    `${formatCount(n)} of ${formatCount(of)} certificates cannot be verified`,
+  andUnjudged: (n) => `, ${formatCount(n)} cannot be verified`,
   severalUncompared: (of) =>
-    `All ${count(of)} certificates are sound, but a file has no original to be compared with`,
-  severalIncomplete: (n, of) => `${count(n)} of ${count(of)} certificates lack something`,
+    `All ${formatCount(of)} certificates are sound, but a file has no original to be compared with`,
+  severalIncomplete: (n, of) =>
+    `${formatCount(n)} of ${formatCount(of)} certificates lack something`,
   copies: (n) =>
-    `Verified too: ${plural(n, 'file')} with one of these certificates in another form.`,
+    `Verified too: ${formatCountWithNoun(n, 'file')} with one of these certificates in another form.`,
   certificate: 'Certificate',
   answer: 'Result',
   open: (name) => `See the result of ${name}`,
   back: 'Back to all results',
-  moreNotes: (n) => `and ${count(n)} more`,
+  moreNotes: (n) => `and ${formatCount(n)} more`,
   conflict: (reason, names) => `${names.join(', ')}: ${reason}`,
   absent: (n, matters) =>
-    `Not here: ${plural(n, 'other record')} of ${matters > 1 ? `these ${count(matters)} loans` : 'this loan'}. A suit rarely uses all.`,
+    `Not here: ${formatCountWithNoun(n, 'other record')} of ${matters > 1 ? `these ${formatCount(matters)} loans` : 'this loan'}. A suit rarely uses all.`,
   strays: (names, more) =>
-    `Not verified: ${names.join(', ')}${more > 0 ? ` and ${count(more)} more` : ''}. Neither a certificate nor an original of one.`,
+    `Not verified: ${names.join(', ')}${more > 0 ? ` and ${formatCount(more)} more` : ''}. Neither a certificate nor an original of one.`,
 
   noCertificate: 'No certificate found',
   noCertificateSays:
@@ -598,12 +620,12 @@ const en: typeof zh = {
     findPhotoUnchecked: 'Only the code was looked up. The text in the photo was not checked. ',
     findFound: 'The record is on the chain: ',
     findWitnesses: (names) => `cosigned by ${names.join(', ')}`,
-    findAt: (index, org) => `At index ${count(index)} (from 0), recorded by ${org}`,
+    findAt: (index, org) => `At index ${formatCount(index)} (from 0), recorded by ${org}`,
     findBy: (when) => `fixed not later than ${when}`,
     findByLater: (when) =>
       `only a later cosignature is known here (${when}); it may have been fixed earlier, as its certificate tells`,
     findWaits: 'waits for the courts to cosign',
-    findCorrected: (by) => `corrected by index ${count(by)}, which counts`,
+    findCorrected: (by) => `corrected by index ${formatCount(by)}, which counts`,
     findFailed: 'The search did not work. Try again later.',
     members: 'Courts',
     member: 'Member',
@@ -619,7 +641,7 @@ const en: typeof zh = {
     barSays: 'Entries fixed each hour.',
     lineSays: 'Above: seconds that the slowest took. Below: entries fixed each hour.',
     chartSays: (n) =>
-      `${plural(n, 'entry').replace('entrys', 'entries')} fixed in the last 24 hours`,
+      `${formatCountWithNoun(n, 'entry').replace('entrys', 'entries')} fixed in the last 24 hours`,
     seconds: 's',
     entries: 'entries',
     slowest: 'Slowest (s)',
@@ -631,7 +653,7 @@ const en: typeof zh = {
     signers: 'Cosigned',
     root: 'Root',
     total: (n) =>
-      `${count(n)} in all. The chain has fingerprints only: no names, numbers or amounts.`,
+      `${formatCount(n)} in all. The chain has fingerprints only: no names, numbers or amounts.`,
     noLatest: 'No cosigned height yet',
     noLatestSays: 'It appears here seconds after the first evidence is recorded.',
     failed: 'The newest state cannot be had',
@@ -640,6 +662,6 @@ const en: typeof zh = {
   },
 }
 
-export const words = { zh, en }
-export type Language = keyof typeof words
+export const translationsByLanguage = { zh, en }
+export type Language = keyof typeof translationsByLanguage
 export type Translations = typeof zh

@@ -1,10 +1,13 @@
 <script setup lang="ts">
 import { watch } from 'vue'
-import { useAction } from './client'
+import { useAsyncActionState } from './client'
 
-/** A button that shows its action's error right above itself, until `subject` changes. */
+/**
+ * This button runs the async function `does` and shows any error above itself. The error is cleared
+ * when the prop `subject` changes.
+ */
 const props = defineProps<{ does: () => Promise<unknown>; quiet?: boolean; subject?: unknown }>()
-const { isBusy, error, run } = useAction()
+const { isBusy, error, run } = useAsyncActionState()
 watch(
   () => props.subject,
   () => (error.value = ''),

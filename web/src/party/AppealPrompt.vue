@@ -4,13 +4,13 @@ import { longDate } from '../common/format'
 import AppealFee from './AppealFee.vue'
 import type { Schemas } from './client'
 import Deadline from './Deadline.vue'
-import Download from './Download.vue'
-import { defendantUrl, suit, who } from './suit'
+import DownloadButton from './DownloadButton.vue'
+import { currentDefendantApiUrl, suit, who } from './suit'
 
 /** Shown below a decision: tells the defendant how to appeal, or the state of a lodged appeal. */
 const props = defineProps<{ appeal: Schemas['OwnAppeal'] }>()
 const isInTime = computed(() => props.appeal.last_day >= suit.value.today)
-const standing = computed(() => {
+const statusText = computed(() => {
   const court = props.appeal.court || '上级法院'
   return {
     open: '',
@@ -28,7 +28,7 @@ const isPending = computed(() => ['lodged', 'sent_up', 'accepted'].includes(prop
 
 <template>
   <template v-if="appeal.state !== 'open'">
-    <p class="limits" role="status">{{ standing }}</p>
+    <p class="limits" role="status">{{ statusText }}</p>
     <AppealFee v-if="isPending" :against="appeal.against" />
     <RouterLink v-if="appeal.paper" class="button quiet" :to="`/sent/${appeal.paper}`"
       >查看上诉状和回执</RouterLink
@@ -39,7 +39,9 @@ const isPending = computed(() => ['lodged', 'sent_up', 'accepted'].includes(prop
     <Deadline label="不服的，最晚在这天上诉" :on="appeal.last_day" />
     <RouterLink class="button" to="/appeal">在网上上诉</RouterLink>
     <p class="small">也可以填写纸的上诉状，签名后交到或寄到{{ suit.court.name }}。</p>
-    <Download :url="defendantUrl('forms/appeal')" name="民事上诉状">下载上诉状</Download>
+    <DownloadButton :url="currentDefendantApiUrl('forms/appeal')" name="民事上诉状"
+      >下载上诉状</DownloadButton
+    >
   </template>
   <template v-else>
     <p class="small">

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { dayOf, daysLeftText } from '../common/format'
+import { formatDateWithYearIfFar, daysLeftText } from '../common/format'
 import { suit } from './suit'
 
 defineProps<{ label: string; on: string }>()
@@ -7,7 +7,7 @@ defineProps<{ label: string; on: string }>()
 
 <template>
   <p class="by">
-    <small>{{ label }}</small><b class="num">{{ dayOf(suit.today, on) }}</b
+    <small>{{ label }}</small><b class="num">{{ formatDateWithYearIfFar(suit.today, on) }}</b
     ><i>{{ daysLeftText(suit.today, on) }}</i>
   </p>
 </template>

@@ -1,18 +1,26 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { longDate, yuan } from '../common/format'
+import { longDate, formatYuan } from '../common/format'
 import ActionButton from './ActionButton.vue'
 import Deadline from './Deadline.vue'
-import Deadlines from './Deadlines.vue'
-import Outcome from './Outcome.vue'
+import OtherDeadlines from './OtherDeadlines.vue'
+import CaseOutcome from './CaseOutcome.vue'
 import LinkRow from './LinkRow.vue'
 import Ruling from './Ruling.vue'
 import { earlierRulings, leadingRulings } from './rulings'
 import DefendantSwitcher from './DefendantSwitcher.vue'
 import SettlementPrompt from './SettlementPrompt.vue'
-import { isAskedToSettle, isOpen, papers, papersOf, served, suit, who } from './suit'
-import { leave } from './session'
-import { evidenceSummary, minuteOf, OUTCOMES } from './wording'
+import {
+  isAskedToSettle,
+  isOpen,
+  submittedDocuments,
+  submittedDocumentsOfKind,
+  served,
+  suit,
+  who,
+} from './suit'
+import { saveDraftAndSignOut } from './session'
+import { evidenceSummary, formatBeijingDateTime, OUTCOME_HEADINGS } from './display-text'
 
 const demand = computed(() => {
   const { role, borrower = '借款人' } = served.value
@@ -25,7 +33,7 @@ const claimSummary = computed(() => {
 const onlineSteps = computed(() => suit.value.ways.filter((step) => step.way === 'on').length)
 const sentSummary = computed(() => {
   if (!served.value.papers) return '您还没有交过材料'
-  const hasResponse = papers.value.some((paper) => paper.response)
+  const hasResponse = submittedDocuments.value.some((paper) => paper.response)
   return `${served.value.papers} 件，有回执${hasResponse ? '。银行有书面意见，请点开看' : ''}`
 })
 </script>
@@ -33,12 +41,12 @@ const sentSummary = computed(() => {
 <template>
   <Ruling v-for="(ruling, i) in leadingRulings" :key="i" :ruling="ruling" leads />
   <SettlementPrompt v-if="isAskedToSettle" />
-  <template v-if="OUTCOMES[served.stage]">
-    <Outcome v-if="!leadingRulings.length" />
+  <template v-if="OUTCOME_HEADINGS[served.stage]">
+    <CaseOutcome v-if="!leadingRulings.length" />
   </template>
   <section v-else class="card">
     <h2 class="title">
-      {{ demand }} <span class="num">{{ yuan(served.claim.total) }} 元</span>
+      {{ demand }} <span class="num">{{ formatYuan(served.claim.total) }} 元</span>
     </h2>
     <div class="body">
       <p v-if="served.role === 'guarantor'">
@@ -68,7 +76,7 @@ const sentSummary = computed(() => {
       <p v-if="served.challenge === 'pending'" class="small">
         {{ who }}提出了管辖权异议，正在等法院的裁定。答复的日子不会因此推迟。
       </p>
-      <Deadlines />
+      <OtherDeadlines />
     </div>
   </section>
   <SettlementPrompt v-if="!isAskedToSettle" />
@@ -82,7 +90,9 @@ const sentSummary = computed(() => {
     >
     <template v-if="isOpen">
       <LinkRow title="收文件的地址" to="/address">{{
-        papersOf('address').length ? '已经确认，有变化请告诉法院' : '请核对银行写的地址和电话'
+        submittedDocumentsOfKind('address').length
+          ? '已经确认，有变化请告诉法院'
+          : '请核对银行写的地址和电话'
       }}</LinkRow>
       <LinkRow title="交我的证据" to="/mine">转账截图、收据、聊天记录</LinkRow>
       <LinkRow title="想分期还" to="/offer">提出还款方案，请法院调解</LinkRow>
@@ -114,12 +124,12 @@ const sentSummary = computed(() => {
       >
       <template v-if="served.hearing?.at">
         <dt>开庭</dt>
-        <dd>{{ minuteOf(served.hearing.at) }} {{ served.hearing.room }}</dd>
+        <dd>{{ formatBeijingDateTime(served.hearing.at) }} {{ served.hearing.room }}</dd>
       </template>
     </dl>
     <LinkRow class="line" :title="suit.court.name" :phone="suit.court.phone ?? '12368'"
       >{{ suit.court.address }} 电话 {{ suit.court.phone ?? '12368' }}</LinkRow
     >
   </section>
-  <ActionButton :does="leave" quiet>退出</ActionButton>
+  <ActionButton :does="saveDraftAndSignOut" quiet>退出</ActionButton>
 </template>

@@ -3,8 +3,8 @@ import { computed } from 'vue'
 import ActionButton from './ActionButton.vue'
 import LinkRow from './LinkRow.vue'
 import DefendantSwitcher from './DefendantSwitcher.vue'
-import { chooseChannel, suit, who } from './suit'
-import { leave } from './session'
+import { chooseOnlineOrInPerson, suit, who } from './suit'
+import { saveDraftAndSignOut } from './session'
 
 const hasAgreed = computed(() =>
   suit.value.ways.some((w) => w.step === 'service' && w.way === 'on'),
@@ -28,7 +28,7 @@ const hasAgreed = computed(() =>
         您已同意在网上收法院的文件。请每天来这里查看。
       </p>
       <template v-else>
-        <ActionButton :does="() => chooseChannel('service', true)" quiet
+        <ActionButton :does="() => chooseOnlineOrInPerson('service', true)" quiet
           >同意在网上收法院的文件</ActionButton
         >
         <p class="small">在网上收到（电子送达）和当面签收一样算数。您可以不同意。</p>
@@ -37,5 +37,5 @@ const hasAgreed = computed(() =>
     <LinkRow class="line" title="法院诉讼热线 12368" phone="12368" />
   </section>
   <DefendantSwitcher />
-  <ActionButton :does="leave" quiet>退出</ActionButton>
+  <ActionButton :does="saveDraftAndSignOut" quiet>退出</ActionButton>
 </template>

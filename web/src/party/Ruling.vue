@@ -1,14 +1,15 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { NoBreak } from '../common/NoBreak'
-import { rulingTitle, rulingText } from '../phone/ruling'
+import { rulingTitle, explainRulingEffects } from '../phone/ruling-text'
 import AppealPrompt from './AppealPrompt.vue'
 import type { Schemas } from './client'
-import Download from './Download.vue'
-import { defendantUrl, served, who } from './suit'
+import DownloadButton from './DownloadButton.vue'
+import { currentDefendantApiUrl, served, who } from './suit'
 
 /**
- * A ruling, or the decision on a request. With `leads`, it heads the page and explains its effects.
+ * This component shows a court ruling, or the judge's decision on a defendant's request. If `leads`
+ * is true, it is the page's main card and also explains the ruling's effects.
  */
 const props = defineProps<{ ruling: Schemas['Ruling']; leads?: boolean }>()
 const isRequest = computed(() => props.ruling.kind === 'request')
@@ -29,10 +30,13 @@ const appeal = computed(() => {
           ruling.text
         }}</NoBreak>
       </p>
-      <p v-if="leads">{{ rulingText(ruling).join('') }}</p>
-      <Download v-if="ruling.sm3" :url="defendantUrl(`suit/papers/${ruling.sm3}`)" :name="name">{{
-        isRequest ? '打开法院的文书' : '打开裁定书'
-      }}</Download>
+      <p v-if="leads">{{ explainRulingEffects(ruling).join('') }}</p>
+      <DownloadButton
+        v-if="ruling.sm3"
+        :url="currentDefendantApiUrl(`suit/papers/${ruling.sm3}`)"
+        :name="name"
+        >{{ isRequest ? '打开法院的文书' : '打开裁定书' }}</DownloadButton
+      >
       <p v-else-if="!isRequest" class="small">
         这里没有裁定书的文件，请看法院送给{{ who }}的那一份。
       </p>

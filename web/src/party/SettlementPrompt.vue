@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { isAskedToSettle, suit, who } from './suit'
 
 /** The home page's link to the bank's request for a mediation statement (调解书). */
-const words = computed(() => {
+const promptTexts = computed(() => {
   const { stage, reply } = suit.value.settlement ?? {}
   if (!stage) return undefined
   if (stage === 'declined')
@@ -17,11 +17,11 @@ const words = computed(() => {
 </script>
 
 <template>
-  <section v-if="words" class="card">
-    <h2>{{ words.title }}</h2>
+  <section v-if="promptTexts" class="card">
+    <h2>{{ promptTexts.title }}</h2>
     <div class="body">
       <RouterLink class="button" :class="{ quiet: !isAskedToSettle }" to="/settlement">{{
-        words.link
+        promptTexts.link
       }}</RouterLink>
     </div>
   </section>

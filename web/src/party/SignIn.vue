@@ -2,32 +2,39 @@
 import { computed, reactive, ref } from 'vue'
 import { useRoute } from 'vue-router'
 import { session } from '../common/session'
-import { useAction } from './client'
+import { useAsyncActionState } from './client'
 import LinkRow from './LinkRow.vue'
 import { loadedSuit } from './suit'
-import { enter, entry, goToIdentityService, interrupted, ticketError } from './session'
+import {
+  signIn,
+  signInOptions,
+  goToIdentityService,
+  readPageStateFromStorage,
+  ticketError,
+} from './session'
 
 const route = useRoute()
 const linked = new URLSearchParams(location.search).get('case')
 const typed = reactive({
-  case_number: loadedSuit.value?.case_number ?? linked ?? interrupted()?.caseNumber ?? '',
+  case_number:
+    loadedSuit.value?.case_number ?? linked ?? readPageStateFromStorage()?.caseNumber ?? '',
   number: '',
   code: '',
 })
 const wantsCode = ref(false)
-const hasOnlyCodes = computed(() => entry.value && !entry.value.identity_url)
+const hasOnlyCodes = computed(() => signInOptions.value && !signInOptions.value.identity_url)
 const usesCode = computed(() => wantsCode.value || hasOnlyCodes.value)
-const { isBusy, error, run } = useAction()
-const go = () => {
+const { isBusy, error, run } = useAsyncActionState()
+const submitSignInForm = () => {
   ticketError.value = ''
-  return usesCode.value ? enter(typed) : goToIdentityService(typed.case_number, route.fullPath)
+  return usesCode.value ? signIn(typed) : goToIdentityService(typed.case_number, route.fullPath)
 }
 </script>
 
 <template>
   <section class="card">
     <h2 class="title">{{ session ? '请再确认一次是您本人' : '您收到法院的文件了吗？' }}</h2>
-    <form class="body" @submit.prevent="run(go)">
+    <form class="body" @submit.prevent="run(submitSignInForm)">
       <p v-if="session">时间长了，或者您在别处进入过，本页已经退出。您写的内容还在。</p>
       <label class="field">
         <span>案号，在文件的右上角</span>

@@ -1,14 +1,14 @@
 import { ref } from 'vue'
 import type { components, paths } from '../api/party'
-import { makeClient } from '../common/client'
+import { createApiClient } from '../common/client'
 
-export const party = makeClient<paths>()
+export const party = createApiClient<paths>()
 export type Schemas = components['schemas']
-export type Submission =
+export type DocumentSubmissionBody =
   paths['/party/api/papers']['post']['requestBody']['content']['application/json']
 
 /** Runs one action at a time and keeps the reason for its failure. */
-export const useAction = () => {
+export const useAsyncActionState = () => {
   const isBusy = ref(false)
   const error = ref('')
   const run = async (action: () => Promise<unknown>) => {

@@ -4,12 +4,13 @@ import { createRouter, createWebHistory } from 'vue-router'
 import '../common/tokens.css'
 import '../phone/phone.css'
 import './party.css'
-import { isLarge, setSize } from '../phone/text-size'
+import { isLargeText, setLargeText } from '../phone/text-size'
 import App from './App.vue'
 import { routes } from './routes'
-import { beginSession } from './session'
+import { signInAndLoadCase } from './session'
 
-// Remove the ticket from the URL before the router or the browser's history can store it.
+// Remove the one-time sign-in ticket from the URL before the router or the browser's history can
+// store it.
 const ticket = /^#t=(.+)/.exec(location.hash)?.[1]
 if (ticket) history.replaceState(null, '', location.pathname)
 
@@ -17,9 +18,10 @@ const router = createRouter({ history: createWebHistory('/party'), routes })
 router.afterEach((to, from) => {
   document.title = String(to.meta.title)
   if (to.path === from.path) return
-  document.querySelector('main')?.focus() // a screen reader starts at the new page
+  // Move the focus, so that a screen reader starts reading at the top of the new page.
+  document.querySelector('main')?.focus()
   scrollTo(0, 0)
 })
-setSize(isLarge.value)
-void beginSession(router, ticket)
+setLargeText(isLargeText.value)
+void signInAndLoadCase(router, ticket)
 createApp(App).use(router).mount('#app')

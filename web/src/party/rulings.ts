@@ -2,17 +2,17 @@
 import { computed } from 'vue'
 import type { Schemas } from './client'
 import { served, suit } from './suit'
-import { OUTCOMES } from './wording'
+import { OUTCOME_HEADINGS } from './display-text'
 
 type Ruling = Schemas['Ruling']
-/** Maps each stage that a ruling causes to that ruling's kind. */
-const ENDS: Partial<Record<Schemas['ServedSuit']['stage'], Ruling['kind']>> = {
+/** For each case stage that results from a court ruling, the kind of that ruling. */
+const RULING_KIND_BY_STAGE: Partial<Record<Schemas['ServedSuit']['stage'], Ruling['kind']>> = {
   dismissed: 'dismissal',
   withdrawn: 'withdrawal',
   deemed_withdrawn: 'deemed_withdrawal',
 }
 
-const mayStillAppeal = ({ appeal_by, appealed_on }: Ruling): boolean =>
+const canStillAppealRuling = ({ appeal_by, appealed_on }: Ruling): boolean =>
   !!appeal_by && appeal_by >= suit.value.today && !appealed_on
 
 /**
@@ -24,10 +24,13 @@ export const leadingRulings = computed(() => {
   const { rulings, stage } = served.value
   const forum = rulings.find((r) => r.kind.startsWith('jurisdiction'))
   if (stage === 'concluded' && forum?.result === 'transferred') return [forum]
-  if (OUTCOMES[stage]) return rulings.filter((r) => r.kind === ENDS[stage])
-  return rulings.filter((r, i) => i === 0 || r === forum || mayStillAppeal(r))
+  if (OUTCOME_HEADINGS[stage]) return rulings.filter((r) => r.kind === RULING_KIND_BY_STAGE[stage])
+  return rulings.filter((r, i) => i === 0 || r === forum || canStillAppealRuling(r))
 })
-/** The other rulings. A dismissal is omitted, because Outcome.vue shows one that is on appeal. */
+/**
+ * The rulings that are not shown at the top of the home page. Dismissals are left out, because
+ * CaseOutcome.vue shows a dismissal that is under appeal.
+ */
 export const earlierRulings = computed(() =>
   served.value.rulings.filter((r) => !leadingRulings.value.includes(r) && r.kind !== 'dismissal'),
 )

@@ -1,25 +1,26 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { longDate, yuan } from '../common/format'
+import { longDate, formatYuan } from '../common/format'
 import { NoBreak } from '../common/NoBreak'
 import {
   hasInterestAccrued,
-  isFinal,
+  isDecisionFinal,
   isPaidUp,
   isPartlyLiable,
-  paperOf,
-  remittedText,
-} from './sums'
-import { isUnderPlan, type LoanPaymentInfo, type SuitStatus } from './wording'
+  decisionDocumentName,
+  waivedAmountWarning,
+} from './amount-text'
+import { isUnderRepaymentPlan, type LoanPaymentInfo, type SuitStatus } from './display-text'
 
 /** Shows the payments made since the suit, and the payoff amounts for today and tomorrow. */
 const props = defineProps<{ standing: SuitStatus; paying: LoanPaymentInfo }>()
 /**
- * The payoff amounts, or null if nothing is to pay. Also null under a repayment plan, because the
- * payment summary then shows the amount that a breach would make due.
+ * The amounts needed to pay off the debt today and tomorrow, or null if nothing is due. Also null
+ * under a repayment plan, because the payment summary then shows what missing an instalment would
+ * cost.
  */
 const owed = computed(() =>
-  isPaidUp(props.standing) || isUnderPlan(props.paying) || !props.paying.pay
+  isPaidUp(props.standing) || isUnderRepaymentPlan(props.paying) || !props.paying.pay
     ? null
     : props.standing.owed,
 )
@@ -29,15 +30,16 @@ const isGrowing = computed(() => owed.value?.today !== owed.value?.tomorrow)
 const note = computed(() => {
   const s = props.standing
   if (!s.judged) return '这是按银行的记录和合同算出的，不含诉讼费，不是法院认定的金额。'
-  const fee = s.judged.fee && s.judged.fee !== '0.00' ? `和诉讼费 ${yuan(s.judged.fee)} 元` : ''
+  const fee =
+    s.judged.fee && s.judged.fee !== '0.00' ? `和诉讼费 ${formatYuan(s.judged.fee)} 元` : ''
   const delay =
     s.owed?.delay === '0.00'
       ? ''
-      : `其中 ${yuan(s.owed?.delay ?? '')} 元是过了期限没有还而加收的利息（迟延履行利息）。`
+      : `其中 ${formatYuan(s.owed?.delay ?? '')} 元是过了期限没有还而加收的利息（迟延履行利息）。`
   const later = isGrowing.value || hasInterestAccrued(s) ? '，加上以后的利息' : ''
   const limit = isPartlyLiable(s) ? '这是整笔欠款，不一定都由您还。' : ''
-  const open = isFinal(s) ? '' : '这里还没有判决生效的消息。'
-  return `${open}银行按${paperOf(s)}算的：${yuan(s.judged.total)} 元${fee}${later}，减去已经还的钱。${delay}${remittedText(s)}${limit}以${paperOf(s)}和法院算的为准。`
+  const open = isDecisionFinal(s) ? '' : '这里还没有判决生效的消息。'
+  return `${open}银行按${decisionDocumentName(s)}算的：${formatYuan(s.judged.total)} 元${fee}${later}，减去已经还的钱。${delay}${waivedAmountWarning(s)}${limit}以${decisionDocumentName(s)}和法院算的为准。`
 })
 </script>
 
@@ -47,13 +49,15 @@ const note = computed(() => {
     <ul class="parts">
       <li v-for="(p, i) in standing.payments" :key="i">
         <span>{{ longDate(p.on) }}{{ p.is_remitted ? '银行减免' : '收到' }}</span
-        ><b class="num">{{ yuan(p.amount) }}</b>
+        ><b class="num">{{ formatYuan(p.amount) }}</b>
       </li>
       <li v-if="owed" :class="{ all: true, first: !standing.payments.length }">
         <span>{{ isWhole ? '整笔欠款' : '' }}今天还清需要</span
-        ><b class="num">{{ yuan(owed.today) }}</b>
+        ><b class="num">{{ formatYuan(owed.today) }}</b>
         <p class="small">
-          <NoBreak>{{ isGrowing ? `明天是 ${yuan(owed.tomorrow)} 元。` : '' }}{{ note }}</NoBreak>
+          <NoBreak
+            >{{ isGrowing ? `明天是 ${formatYuan(owed.tomorrow)} 元。` : '' }}{{ note }}</NoBreak
+          >
         </p>
       </li>
       <li v-if="owed">

@@ -1,17 +1,18 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
-import { isAsked, session } from '../common/session'
+import { isSignInShown, session } from '../common/session'
 import { longDate } from '../common/format'
 import OutageBanner from '../common/OutageBanner.vue'
-import { isLarge, setSize } from './text-size'
+import { isLargeText, setLargeText } from './text-size'
 import SignIn from './SignIn.vue'
 
 const route = useRoute()
 const router = useRouter()
 /**
- * The target of the back link. A route's `up` may contain parameters, as in `/suits/:reference`. A
- * loan's subpage returns to the parent page from which it was opened.
+ * The path that the back link opens. It comes from the route's `meta.up`, with parameters such as
+ * `:reference` filled in. A subpage of a loan instead returns to the parent page that the user came
+ * from.
  */
 const up = computed(() => {
   const from = router.options.history.state.back
@@ -26,19 +27,24 @@ const up = computed(() => {
   return path.replace(/:(\w+)/g, (_, name: string) => String(route.params[name]))
 })
 const chapter = computed(() => {
-  if (isAsked.value) return 'borrower.html#登录'
+  if (isSignInShown.value) return 'borrower.html#登录'
   return String(route.meta.help ?? 'borrower.html#查看贷款')
 })
 </script>
 
 <template>
   <header class="top">
-    <RouterLink v-if="up && !isAsked" class="back" :to="up" replace>
+    <RouterLink v-if="up && !isSignInShown" class="back" :to="up" replace>
       <svg viewBox="0 0 24 24" aria-hidden="true"><path d="m15 5-7 7 7 7" /></svg>返回
     </RouterLink>
-    <h1>{{ isAsked ? '登录' : route.meta.title }}</h1>
-    <button type="button" class="size" :aria-pressed="isLarge" @click="setSize(!isLarge)">
-      {{ isLarge ? '标准字' : '大字' }}
+    <h1>{{ isSignInShown ? '登录' : route.meta.title }}</h1>
+    <button
+      type="button"
+      class="size"
+      :aria-pressed="isLargeText"
+      @click="setLargeText(!isLargeText)"
+    >
+      {{ isLargeText ? '标准字' : '大字' }}
     </button>
   </header>
   <main>
@@ -46,9 +52,9 @@ const chapter = computed(() => {
       title="银行的系统暂时不能用"
       says="请稍等，不用重新登录。恢复后本页会自动继续。"
     />
-    <SignIn v-if="isAsked" />
+    <SignIn v-if="isSignInShown" />
     <!-- While the sign-in is shown, the previous user's page is hidden or removed. -->
-    <RouterView v-if="!isAsked || session" v-show="!isAsked" :key="route.path" />
+    <RouterView v-if="!isSignInShown || session" v-show="!isSignInShown" :key="route.path" />
     <a class="manual no-print" :href="`/help/${chapter}`">帮助</a>
   </main>
   <footer class="paper">

@@ -1,21 +1,21 @@
 <script setup lang="ts">
 import { computed, nextTick, onBeforeUnmount, onMounted, ref, shallowRef, watchEffect } from 'vue'
-import { pageUrl, type FileFacts } from '../common/file-view'
-import { isAsked } from '../common/session'
-import { askFacts, isPhoto, startSaving, type Saving } from './file'
-import { useFilePages } from './file-pages'
-import SavingNote from './SavingNote.vue'
+import { pageImageUrl, type FileMetadata } from '../common/file-view-urls'
+import { isSignInShown } from '../common/session'
+import { fetchFileMetadata, isPhoto, startDownload, type StartedDownload } from './file-download'
+import { useLazyPageImages } from './file-page-images'
+import DownloadHint from './DownloadHint.vue'
 
 /** A full-screen viewer that shows a document's pages as images. The phone's back key closes it. */
-const { url, title, facts } = defineProps<{ url: string; title: string; facts: FileFacts }>()
+const { url, title, facts } = defineProps<{ url: string; title: string; facts: FileMetadata }>()
 const emit = defineEmits<{ close: [] }>()
 
 const PAGES_MOST = 1000
 const ZOOM_MOST = 4
 const count = isPhoto(facts) ? 1 : (facts.pages ?? 0)
-const { pages, loadNear, retry } = useFilePages(
+const { pages, loadNear, retry } = useLazyPageImages(
   Array.from({ length: Math.min(count, PAGES_MOST) }, (_, i) =>
-    isPhoto(facts) ? url : pageUrl(url, i + 1),
+    isPhoto(facts) ? url : pageImageUrl(url, i + 1),
   ),
 )
 
@@ -31,42 +31,48 @@ const zoomBy = async (step: number) => {
   box.scrollTo(middle * box.scrollWidth - box.clientWidth / 2, top * box.scrollHeight)
 }
 
-const saving = shallowRef<Saving>()
+const saving = shallowRef<StartedDownload>()
 const isSaving = ref(false)
 const saveError = ref('')
-/** Requests a new download token, because the first may have expired while the user was reading. */
-const save = async () => {
+/**
+ * Downloads the file with a new token, because the token from opening the viewer may have expired
+ * while the user was reading.
+ */
+const downloadFile = async () => {
   isSaving.value = true
   saveError.value = ''
   saving.value = undefined
   try {
-    saving.value = startSaving(url, title, await askFacts(url, title))
+    saving.value = startDownload(url, title, await fetchFileMetadata(url, title))
   } catch (refused) {
     saveError.value = (refused as Error).message
   }
   isSaving.value = false
 }
 
-const goBack = () => history.back()
-const close = () => emit('close')
+const goBackInHistory = () => history.back()
+const closeViewer = () => emit('close')
 let observer: IntersectionObserver | undefined
-const markNearPages = (entries: IntersectionObserverEntry[]) => {
+const loadPagesNearViewport = (entries: IntersectionObserverEntry[]) => {
   for (const { target, isIntersecting } of entries)
-    pages[Number((target as HTMLElement).dataset.index)]!.isNear = isIntersecting
+    pages[Number((target as HTMLElement).dataset.index)]!.isNearViewport = isIntersecting
   void loadNear()
 }
 onMounted(() => {
   history.pushState(history.state, '')
-  addEventListener('popstate', close)
-  observer = new IntersectionObserver(markNearPages, { root: sheets.value, rootMargin: '50% 0px' })
+  addEventListener('popstate', closeViewer)
+  observer = new IntersectionObserver(loadPagesNearViewport, {
+    root: sheets.value,
+    rootMargin: '50% 0px',
+  })
   sheets.value!.querySelectorAll('figure').forEach((figure) => observer?.observe(figure))
   sheets.value!.focus()
 })
 /** Hides a non-public document while the sign-in is shown after the session has ended. */
-const isShown = computed(() => !facts.token || !isAsked.value)
+const isShown = computed(() => !facts.token || !isSignInShown.value)
 watchEffect(() => document.body.classList.toggle('viewing', isShown.value))
 onBeforeUnmount(() => {
-  removeEventListener('popstate', close)
+  removeEventListener('popstate', closeViewer)
   observer?.disconnect()
   document.body.classList.remove('viewing')
 })
@@ -80,10 +86,10 @@ onBeforeUnmount(() => {
       role="dialog"
       aria-modal="true"
       :aria-label="title"
-      @keydown.esc="!$event.repeat && goBack()"
+      @keydown.esc="!$event.repeat && goBackInHistory()"
     >
       <header>
-        <button type="button" @click="goBack">关闭</button>
+        <button type="button" @click="goBackInHistory">关闭</button>
         <h2>{{ title }}</h2>
       </header>
       <div ref="sheets" class="sheets" tabindex="0" role="group" aria-label="文件内容">
@@ -97,8 +103,8 @@ onBeforeUnmount(() => {
           :style="{ width: `${100 * zoom}%` }"
         >
           <img
-            v-if="page.picture && !page.error"
-            :src="page.picture"
+            v-if="page.objectUrl && !page.error"
+            :src="page.objectUrl"
             :alt="`${title}，第 ${i + 1} 页`"
             @error="page.error = '这张图片无法显示。请保存文件后再打开。'"
           />
@@ -115,14 +121,14 @@ onBeforeUnmount(() => {
       </div>
       <div class="notes">
         <p v-if="saveError" class="partial" role="alert">{{ saveError }}</p>
-        <SavingNote v-if="saving" :saving="saving" />
+        <DownloadHint v-if="saving" :saving="saving" />
       </div>
       <footer>
         <button type="button" :disabled="zoom === 1" @click="zoomBy(-1)">缩小</button>
         <button type="button" :disabled="zoom === ZOOM_MOST || !count" @click="zoomBy(1)">
           放大
         </button>
-        <button type="button" :disabled="isSaving" @click="save">保存文件</button>
+        <button type="button" :disabled="isSaving" @click="downloadFile">保存文件</button>
       </footer>
     </section>
   </Teleport>

@@ -1,56 +1,61 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { dayOf, yuan } from '../common/format'
-import { useLoad } from '../common/load'
+import { formatDateWithYearIfFar, formatYuan } from '../common/format'
+import { useLoad } from '../common/use-load'
 import StatusBadge, { type Tone } from '../common/StatusBadge.vue'
 import { session } from '../common/session'
 import { phone } from './client'
-import { getHome } from './home-prefetch'
-import NoNews from './NoNews.vue'
-import { paymentTextOf } from './pay'
+import { getHomeData } from './home-prefetch'
+import StaleCourtStatusNote from './StaleCourtStatusNote.vue'
+import { buildPaymentSummary } from './payment-text'
 import PaymentSummary from './PaymentSummary.vue'
-import Stage from './Stage.vue'
-import LoadState from './LoadState.vue'
+import SuitStageSummary from './SuitStageSummary.vue'
+import LoadingOrError from './LoadingOrError.vue'
 import {
   BANK_PHONE,
-  isUnderPlan,
+  isUnderRepaymentPlan,
   isPaymentShownFirst,
-  showsPrincipal,
-  type MyLoan,
-} from './wording'
+  shouldShowPrincipal,
+  type CustomerLoanSummary,
+} from './display-text'
 
-const { data: home, error, reload } = useLoad(getHome)
+const { data: home, error, reload } = useLoad(getHomeData)
 const today = computed(() => session.value?.today ?? '')
 
 /** True if a suit may have been served on this user without the bank knowing of it yet. */
-const isUnsure = computed(
+const mayHaveUnknownSuit = computed(
   () => !home.value?.court_news.is_current || home.value.unread > 0 || home.value.is_behind,
 )
-const isOverdue = (loan: MyLoan): boolean =>
-  loan.overdue_days > 0 && !isUnderPlan(loan) && loan.pay_ground !== 'settled'
-/** True if nothing is overdue. The card about suits is then hidden, so as not to alarm the user. */
-const isFine = computed(() => {
+const isOverdue = (loan: CustomerLoanSummary): boolean =>
+  loan.overdue_days > 0 && !isUnderRepaymentPlan(loan) && loan.pay_ground !== 'settled'
+/**
+ * True if the user has no overdue loan and no suit. The card about lawsuits is then hidden, so as
+ * not to alarm the user.
+ */
+const hasNothingOverdue = computed(() => {
   const h = home.value
   if (!h || h.suits.length || h.unread || h.is_behind) return false
   return h.loans.length > 0 && h.loans.every((loan) => loan.reaches_today && !isOverdue(loan))
 })
 /**
- * The loans that get a payment summary (PaymentSummary.vue), the most urgent first. If a court
- * found the user not liable, the suit's card says so instead.
+ * The loans for which the page shows a payment summary, earliest due date first. A loan is left out
+ * if a court found the user not liable, because the card about the suit already says so.
  */
-const paying = computed(() =>
+const loansWithPaymentSummary = computed(() =>
   (home.value?.loans ?? [])
-    .filter((loan) => paymentTextOf(loan.pay, loan.pay_ground, today.value))
+    .filter((loan) => buildPaymentSummary(loan.pay, loan.pay_ground, today.value))
     .filter((loan) => !loan.suit || loan.pay_ground !== 'freed')
     .sort((a, b) => (a.pay?.by ?? 'z').localeCompare(b.pay?.by ?? 'z')),
 )
 const cards = computed(() => {
-  if (isFine.value) return ['pay']
-  const leads = !home.value?.suits.length || paying.value.some(isPaymentShownFirst)
+  if (hasNothingOverdue.value) return ['pay']
+  const leads = !home.value?.suits.length || loansWithPaymentSummary.value.some(isPaymentShownFirst)
   return leads ? ['pay', 'suits'] : ['suits', 'pay']
 })
 
-const stateOf = (loan: MyLoan): { tone: Tone; word: string; clock?: boolean } => {
+const loanStatusBadge = (
+  loan: CustomerLoanSummary,
+): { tone: Tone; word: string; clock?: boolean } => {
   if (loan.pay_ground === 'plan') return { tone: 'wait', word: '按方案还款中' }
   if (loan.pay_ground === 'plan_kept') return { tone: 'wait', word: '方案已经还完' }
   if (loan.pay_ground === 'plan_broken') return { tone: 'bad', word: '方案已经终止' }
@@ -62,18 +67,25 @@ const stateOf = (loan: MyLoan): { tone: Tone; word: string; clock?: boolean } =>
   if (!loan.is_drawn) return { tone: 'wait', word: '还没有用款' }
   if (loan.left === '0.00') return { tone: 'ok', word: '本金已经还清' }
   if (!loan.next_due) return { tone: 'wait', word: '没有要还的' }
-  return { tone: 'wait', word: `${dayOf(today.value, loan.next_due)}还款`, clock: true }
+  return {
+    tone: 'wait',
+    word: `${formatDateWithYearIfFar(today.value, loan.next_due)}还款`,
+    clock: true,
+  }
 }
-const whoseOf = (loan: MyLoan): string => {
+const describeUserRoleInLoan = (loan: CustomerLoanSummary): string => {
   if (loan.role === 'owner') return `您的${loan.debtor}`
   if (loan.role === 'borrower') return ''
   return `您为${loan.debtor ?? '别人'}担保`
 }
 /** Formats an ISO date as year and month: 2026-06-08 becomes 2026年6月. */
-const monthOf = (iso: string): string => `${iso.slice(0, 4)}年${+iso.slice(5, 7)}月`
+const formatYearMonth = (iso: string): string => `${iso.slice(0, 4)}年${+iso.slice(5, 7)}月`
 
-const labelOf = (loan: MyLoan): string =>
-  [home.value!.loans.length > 1 && `${monthOf(loan.borrowed_on)}的贷款`, whoseOf(loan)]
+const paymentCardLabel = (loan: CustomerLoanSummary): string =>
+  [
+    home.value!.loans.length > 1 && `${formatYearMonth(loan.borrowed_on)}的贷款`,
+    describeUserRoleInLoan(loan),
+  ]
     .filter(Boolean)
     .join('，')
 
@@ -82,7 +94,7 @@ const settlements = computed(() =>
     if (!settlement) return []
     const known = settlement.state === 'none' ? '和银行商量分期' : '查看还款方案'
     const says = settlement.is_my_turn ? '银行提出了还款方案，请您答复' : known
-    return [{ id: settlement.id, says, of: `${monthOf(borrowed_on)}的贷款` }]
+    return [{ id: settlement.id, says, of: `${formatYearMonth(borrowed_on)}的贷款` }]
   }),
 )
 
@@ -93,36 +105,47 @@ const signOut = async () => {
 </script>
 
 <template>
-  <LoadState v-if="!home" :error="error" @again="reload" />
+  <LoadingOrError v-if="!home" :error="error" @again="reload" />
   <template v-else>
     <template v-for="card in cards" :key="card">
       <section v-if="card === 'suits'" id="first" class="card first">
         <p class="asks">有人起诉我吗？</p>
         <template v-if="home.suits.length">
           <div v-for="s in home.suits" :key="s.reference" class="suit">
-            <Stage :facts="s" />
+            <SuitStageSummary :facts="s" />
             <RouterLink class="button" :to="`/suits/${s.reference}`"
               >查看起诉内容和应对办法</RouterLink
             >
           </div>
-          <p v-if="isUnsure" class="partial" role="status">
-            <b>现在查不到新消息。</b><NoNews :news="home.court_news" />
+          <p v-if="mayHaveUnknownSuit" class="partial" role="status">
+            <b>现在查不到新消息。</b><StaleCourtStatusNote :news="home.court_news" />
           </p>
         </template>
-        <template v-else-if="isUnsure">
+        <template v-else-if="mayHaveUnknownSuit">
           <h2 class="answer">现在查不到新消息</h2>
-          <p><NoNews :news="home.court_news" /></p>
+          <p><StaleCourtStatusNote :news="home.court_news" /></p>
         </template>
         <template v-else>
           <h2 class="answer">还没有收到法院送达</h2>
           <p>
             法院把起诉状送给您以后，这里会显示。如有疑问，请拨 <a href="tel:12368">12368</a> 咨询。
           </p>
-          <a v-if="!paying.length" class="button quiet" href="tel:12368">拨 12368</a>
+          <a v-if="!loansWithPaymentSummary.length" class="button quiet" href="tel:12368"
+            >拨 12368</a
+          >
         </template>
       </section>
-      <section v-else-if="paying.length" :id="isFine ? 'first' : 'pay'" class="card">
-        <PaymentSummary v-for="loan in paying" :key="loan.id" :of="loan" :label="labelOf(loan)">
+      <section
+        v-else-if="loansWithPaymentSummary.length"
+        :id="hasNothingOverdue ? 'first' : 'pay'"
+        class="card"
+      >
+        <PaymentSummary
+          v-for="loan in loansWithPaymentSummary"
+          :key="loan.id"
+          :of="loan"
+          :label="paymentCardLabel(loan)"
+        >
           <RouterLink
             v-if="loan.pay"
             class="button"
@@ -132,7 +155,7 @@ const signOut = async () => {
           >
         </PaymentSummary>
       </section>
-      <section v-else-if="isFine" id="first" class="card first">
+      <section v-else-if="hasNothingOverdue" id="first" class="card first">
         <h2 class="answer">现在没有要还的</h2>
         <p>按银行到今天的记录，没有逾期。</p>
       </section>
@@ -167,14 +190,19 @@ const signOut = async () => {
           <RouterLink class="link" :to="`/loans/${loan.id}`"
             ><span class="both">
               <span>
-                <b>{{ monthOf(loan.borrowed_on) }}{{ loan.is_drawn ? '借款' : '签约' }}</b>
-                <i v-if="whoseOf(loan)" class="small">{{ whoseOf(loan) }}</i>
-                <StatusBadge :tone="stateOf(loan).tone" :clock="stateOf(loan).clock" plain>{{
-                  stateOf(loan).word
-                }}</StatusBadge>
+                <b>{{ formatYearMonth(loan.borrowed_on) }}{{ loan.is_drawn ? '借款' : '签约' }}</b>
+                <i v-if="describeUserRoleInLoan(loan)" class="small">{{
+                  describeUserRoleInLoan(loan)
+                }}</i>
+                <StatusBadge
+                  :tone="loanStatusBadge(loan).tone"
+                  :clock="loanStatusBadge(loan).clock"
+                  plain
+                  >{{ loanStatusBadge(loan).word }}</StatusBadge
+                >
               </span>
-              <span v-if="showsPrincipal(loan)" class="sum"
-                ><b class="num">{{ yuan(loan.left) }}</b
+              <span v-if="shouldShowPrincipal(loan)" class="sum"
+                ><b class="num">{{ formatYuan(loan.left) }}</b
                 ><i class="small">还欠本金（元）</i></span
               >
             </span></RouterLink
@@ -205,7 +233,7 @@ const signOut = async () => {
       >
         <span
           >留存我的证据<i v-if="home.loans.length > 1" class="small"
-            >{{ monthOf(loan.borrowed_on) }}的贷款</i
+            >{{ formatYearMonth(loan.borrowed_on) }}的贷款</i
           ></span
         >
       </RouterLink>
@@ -214,10 +242,11 @@ const signOut = async () => {
       <RouterLink class="link" to="/grievances"><span>投诉</span></RouterLink>
       <RouterLink class="link" to="/compensations"><span>申请补偿</span></RouterLink>
       <RouterLink class="link" to="/exit"><span>服务通知</span></RouterLink>
-      <a v-if="isFine" class="link" href="tel:12368"
+      <a v-if="hasNothingOverdue" class="link" href="tel:12368"
         ><span
           >诉讼<i class="small"
-            >{{ isUnsure ? '现在查不到新消息' : '没有收到法院送达' }}。如有疑问，请拨 12368 咨询</i
+            >{{ mayHaveUnknownSuit ? '现在查不到新消息' : '没有收到法院送达' }}。如有疑问，请拨
+            12368 咨询</i
           ></span
         ></a
       >
@@ -273,7 +302,8 @@ const signOut = async () => {
   align-content: start;
   justify-items: start;
 }
-/* The label comes first, so that nobody reads the principal as the next instalment. */
+/* Puts the label before the amount, so that nobody mistakes the outstanding principal for the
+ * next instalment. */
 .sum i {
   order: -1;
 }

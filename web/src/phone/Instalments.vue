@@ -1,11 +1,14 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import type { components } from '../api/phone'
-import { longDate, yuan } from '../common/format'
+import { longDate, formatYuan } from '../common/format'
 
-/** Lists dated amounts with their parts. A long list shows only its first rows until expanded. */
-type Row = components['schemas']['DatedSums']
-const { shown = 3 } = defineProps<{ title: string; rows: Row[]; shown?: number }>()
+/**
+ * This component lists dated amounts, each split into principal and interest. A long list shows
+ * only its first rows until the user expands it.
+ */
+type DatedAmounts = components['schemas']['DatedSums']
+const { shown = 3 } = defineProps<{ title: string; rows: DatedAmounts[]; shown?: number }>()
 const withAll = ref(false)
 const NAMES = [
   ['principal', '本金'],
@@ -13,9 +16,9 @@ const NAMES = [
   ['penalty', '罚息'],
   ['compound', '复利'],
 ] as const
-const partsOf = ({ sums }: Row) =>
+const formatPrincipalAndInterest = ({ sums }: DatedAmounts) =>
   NAMES.filter(([key]) => sums[key] !== '0.00')
-    .map(([key, name]) => `${name} ${yuan(sums[key])}`)
+    .map(([key, name]) => `${name} ${formatYuan(sums[key])}`)
     .join(' + ')
 </script>
 
@@ -25,9 +28,10 @@ const partsOf = ({ sums }: Row) =>
     <ul class="parts">
       <li v-for="(row, i) in withAll ? rows : rows.slice(0, shown)" :key="i">
         <span>{{ longDate(row.on) }}{{ row.is_remitted ? '银行减免' : '' }}</span>
-        <b class="num">{{ yuan(row.sums.total) }} 元</b>
+        <b class="num">{{ formatYuan(row.sums.total) }} 元</b>
         <p class="small">
-          {{ partsOf(row) }}{{ row.is_recounted ? '（按已经还的钱和现在的利率重新算过）' : '' }}
+          {{ formatPrincipalAndInterest(row)
+          }}{{ row.is_recounted ? '（按已经还的钱和现在的利率重新算过）' : '' }}
         </p>
       </li>
     </ul>

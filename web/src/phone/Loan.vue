@@ -1,17 +1,17 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useRoute } from 'vue-router'
-import { unwrap } from '../common/client'
-import { longDate, yuan } from '../common/format'
-import { useLoad } from '../common/load'
+import { getDataOrThrow } from '../common/client'
+import { longDate, formatYuan } from '../common/format'
+import { useLoad } from '../common/use-load'
 import { session } from '../common/session'
 import { phone } from './client'
 import Instalments from './Instalments.vue'
 import MediationInstalments from './MediationInstalments.vue'
-import { paymentTextOf } from './pay'
+import { buildPaymentSummary } from './payment-text'
 import PaymentSummary from './PaymentSummary.vue'
-import LoadState from './LoadState.vue'
-import { BANK_PHONE, PART_NAMES, showsPrincipal } from './wording'
+import LoadingOrError from './LoadingOrError.vue'
+import { BANK_PHONE, PART_NAMES, shouldShowPrincipal } from './display-text'
 
 const id = String(useRoute().params.loan)
 const {
@@ -20,8 +20,8 @@ const {
   reload,
 } = useLoad(async () => {
   const [details, home] = await Promise.all([
-    unwrap(phone.GET('/phone/api/loans/{id}', { params: { path: { id } } })),
-    unwrap(phone.GET('/phone/api/home')),
+    getDataOrThrow(phone.GET('/phone/api/loans/{id}', { params: { path: { id } } })),
+    getDataOrThrow(phone.GET('/phone/api/home')),
   ])
   const brief = home.loans.find((one) => one.id === id)
   if (!brief) throw new Error('没有找到这笔贷款。请回到首页再看一次。')
@@ -29,20 +29,20 @@ const {
   return { ...brief, ...details, standing }
 })
 const today = computed(() => session.value?.today ?? '')
-const byDay = <T extends { on: string }>(rows: T[] = []) =>
+const sortByDate = <T extends { on: string }>(rows: T[] = []) =>
   [...rows].sort((a, b) => a.on.localeCompare(b.on))
 const coming = computed(() =>
-  byDay(loan.value?.plan).filter(
+  sortByDate(loan.value?.plan).filter(
     (row) => row.on >= today.value && !(loan.value?.owed && row.on === today.value),
   ),
 )
 const past = computed(() =>
-  byDay(loan.value?.plan)
+  sortByDate(loan.value?.plan)
     .filter((row) => row.on < today.value)
     .reverse(),
 )
 const isGuarantor = computed(() => /^(guarantor|pledger)$/.test(loan.value?.role ?? ''))
-const payments = computed(() => byDay(loan.value?.payments).reverse())
+const payments = computed(() => sortByDate(loan.value?.payments).reverse())
 const owed = computed(() => (loan.value?.pay?.amount ? loan.value.owed : undefined))
 const owedParts = computed(() =>
   PART_NAMES.flatMap(([key, name]) => {
@@ -52,9 +52,9 @@ const owedParts = computed(() =>
 )
 
 /** The status text for a loan on which this user has nothing to pay. Otherwise undefined. */
-const quiet = computed((): string | undefined => {
+const nothingDueText = computed((): string | undefined => {
   const l = loan.value!
-  if (paymentTextOf(l.pay, l.pay_ground, today.value)) return undefined
+  if (buildPaymentSummary(l.pay, l.pay_ground, today.value)) return undefined
   if (!l.reaches_today) return '记录还不全'
   if (!l.is_drawn) return '还没有用款'
   return l.left === '0.00' ? '本金已经还清' : '现在没有逾期'
@@ -62,11 +62,11 @@ const quiet = computed((): string | undefined => {
 </script>
 
 <template>
-  <LoadState v-if="!loan" :error="error" @again="reload" />
+  <LoadingOrError v-if="!loan" :error="error" @again="reload" />
   <template v-else>
     <section id="first" class="card">
-      <template v-if="quiet">
-        <h2 class="answer">{{ quiet }}</h2>
+      <template v-if="nothingDueText">
+        <h2 class="answer">{{ nothingDueText }}</h2>
         <p class="body">
           {{ loan.reaches_today ? '这是按银行到今天的记录。' : '请打电话问银行。' }}
         </p>
@@ -80,14 +80,14 @@ const quiet = computed((): string | undefined => {
       </div>
       <ul v-if="owed" id="owed" class="parts">
         <li v-for="part in owedParts" :key="part.name">
-          <span>{{ part.name }}</span><b class="num">{{ yuan(part.sum) }} 元</b>
+          <span>{{ part.name }}</span><b class="num">{{ formatYuan(part.sum) }} 元</b>
         </li>
         <li>
           <p class="small">
             {{
               loan.overdue_days ? `已经逾期 ${loan.overdue_days} 天。` : ''
-            }}这些是已经到期的本金和利息，一共 {{ yuan(owed.today.total) }} 元，明天是
-            {{ yuan(owed.tomorrow) }} 元。{{
+            }}这些是已经到期的本金和利息，一共 {{ formatYuan(owed.today.total) }} 元，明天是
+            {{ formatYuan(owed.tomorrow) }} 元。{{
               loan.pay?.kind === 'whole' &&
               !loan.pay.is_limited &&
               loan.pay.amount !== owed.today.total
@@ -137,10 +137,10 @@ const quiet = computed((): string | undefined => {
           }}</span>
         </li>
         <li>
-          <span>一共借了</span><span class="num">{{ yuan(loan.drawn) }} 元</span>
+          <span>一共借了</span><span class="num">{{ formatYuan(loan.drawn) }} 元</span>
         </li>
-        <li v-if="showsPrincipal(loan)">
-          <span>还欠本金</span><span class="num">{{ yuan(loan.left) }} 元</span>
+        <li v-if="shouldShowPrincipal(loan)">
+          <span>还欠本金</span><span class="num">{{ formatYuan(loan.left) }} 元</span>
         </li>
         <li v-if="loan.contract.rate">
           <span>合同年利率</span><span>{{ loan.contract.rate }}%</span>

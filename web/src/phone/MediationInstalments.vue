@@ -1,14 +1,14 @@
 <script setup lang="ts">
-import { longDate, yuan } from '../common/format'
-import type { LoanPaymentInfo } from './wording'
+import { longDate, formatYuan } from '../common/format'
+import type { LoanPaymentInfo } from './display-text'
 
 /** Lists the instalments of a mediation statement (调解书), each with its state. */
 const { of } = defineProps<{ of: LoanPaymentInfo }>()
-type Row = NonNullable<LoanPaymentInfo['instalments']>[number]
-const stateOf = ({ state, amount, left }: Row): string => {
+type MediationInstalment = NonNullable<LoanPaymentInfo['instalments']>[number]
+const instalmentStatusText = ({ state, amount, left }: MediationInstalment): string => {
   if (state === 'paid') return '已经还了'
   if (state === 'paid_late') return '已经还了，晚于期限'
-  const rest = left === amount ? '还没有还' : `还差 ${yuan(left)} 元`
+  const rest = left === amount ? '还没有还' : `还差 ${formatYuan(left)} 元`
   if (state === 'overdue') return `期限已过，${rest}`
   return of.pay?.kind === 'whole' ? `已经提前到期，${rest}` : rest
 }
@@ -19,8 +19,8 @@ const stateOf = ({ state, amount, left }: Row): string => {
     <h2>调解书里的每一期</h2>
     <ul class="parts">
       <li v-for="row in of.instalments" :key="row.on">
-        <span>{{ longDate(row.on) }}</span><b class="num">{{ yuan(row.amount) }} 元</b>
-        <p class="small">{{ stateOf(row) }}</p>
+        <span>{{ longDate(row.on) }}</span><b class="num">{{ formatYuan(row.amount) }} 元</b>
+        <p class="small">{{ instalmentStatusText(row) }}</p>
       </li>
     </ul>
   </section>

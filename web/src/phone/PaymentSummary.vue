@@ -2,32 +2,34 @@
 import { computed } from 'vue'
 import { NoBreak } from '../common/NoBreak'
 import { session } from '../common/session'
-import { paymentTextOf } from './pay'
-import { BANK_PHONE, type LoanPaymentInfo } from './wording'
+import { buildPaymentSummary } from './payment-text'
+import { BANK_PHONE, type LoanPaymentInfo } from './display-text'
 
 /** The payment summary that all pages share: how much to pay, by when, and into which account. */
 const { of } = defineProps<{ of: LoanPaymentInfo; label?: string }>()
-const words = computed(() => paymentTextOf(of.pay, of.pay_ground, session.value?.today ?? ''))
+const summary = computed(() =>
+  buildPaymentSummary(of.pay, of.pay_ground, session.value?.today ?? ''),
+)
 const account = computed(() => of.pay?.account)
 const call = computed(() => of.pay?.call ?? BANK_PHONE)
-const inFours = (number: string) => number.replace(/.{4}(?=.)/g, '$& ')
+const groupDigitsInFours = (accountNumber: string) => accountNumber.replace(/.{4}(?=.)/g, '$& ')
 </script>
 
 <template>
-  <div v-if="words" class="pay">
+  <div v-if="summary" class="pay">
     <p v-if="label" class="small">{{ label }}</p>
-    <p v-if="words.alert" class="partial">{{ words.alert }}</p>
+    <p v-if="summary.alert" class="partial">{{ summary.alert }}</p>
     <h2 class="answer">
-      <NoBreak>{{ words.answer }}</NoBreak>
+      <NoBreak>{{ summary.headline }}</NoBreak>
     </h2>
-    <p v-for="says in words.says" :key="says">
+    <p v-for="says in summary.paragraphs" :key="says">
       <NoBreak>{{ says }}</NoBreak>
     </p>
     <p v-if="account?.tail" class="account">
       把钱存进尾号 <b>{{ account.tail }}</b> 的还款账户。
     </p>
     <p v-else-if="account?.number" class="account">
-      还到银行的账户 <b class="digits">{{ inFours(account.number) }}</b>
+      还到银行的账户 <b class="digits">{{ groupDigitsInFours(account.number) }}</b>
       <small
         >户名：{{ account.name
         }}<template v-if="account.bank"><br />开户行：{{ account.bank }}</template

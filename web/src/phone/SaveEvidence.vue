@@ -1,17 +1,17 @@
 <script setup lang="ts">
 import { onUnmounted, ref, shallowRef } from 'vue'
 import { useRoute } from 'vue-router'
-import { postForm, unwrap } from '../common/client'
+import { postForm, getDataOrThrow } from '../common/client'
 import { longDate } from '../common/format'
-import { useLoad } from '../common/load'
+import { useLoad } from '../common/use-load'
 import { phone } from './client'
-import LoadState from './LoadState.vue'
+import LoadingOrError from './LoadingOrError.vue'
 
 const id = String(useRoute().params.loan)
-const { data, error, reload, follow } = useLoad(() =>
-  unwrap(phone.GET('/phone/api/loans/{id}/kept', { params: { path: { id } } })),
+const { data, error, reload, startPolling } = useLoad(() =>
+  getDataOrThrow(phone.GET('/phone/api/loans/{id}/kept', { params: { path: { id } } })),
 )
-follow(1, () => !!data.value?.kept.some((one) => !one.is_published))
+startPolling(1, () => !!data.value?.kept.some((one) => !one.is_published))
 
 const canSeal = 'BigInt' in window
 const file = shallowRef<File>()
@@ -22,56 +22,59 @@ const isBusy = ref(false)
 const isChecking = ref(false)
 const isDone = ref(false)
 /** The encrypted file. A retry sends the same bytes, which the bank records only once. */
-let sealed: Blob | undefined
+let encryptedFile: Blob | undefined
 
-const choose = (chosen?: File) => {
+const setChosenFile = (chosen?: File) => {
   URL.revokeObjectURL(preview.value)
   preview.value = chosen?.type.startsWith('image/') ? URL.createObjectURL(chosen) : ''
   file.value = chosen
-  sealed = undefined
+  encryptedFile = undefined
 }
-onUnmounted(choose)
+onUnmounted(setChosenFile)
 
-/** Returns why the court would reject the file, or ''. It cannot be checked once encrypted. */
-const defectOf = async (chosen: File): Promise<string> => {
+/**
+ * Returns why the court would reject the file, or '' if it is acceptable. The check runs on the
+ * phone, because the bank receives the file only in encrypted form.
+ */
+const validateChosenFile = async (chosen: File): Promise<string> => {
   const most = data.value?.sealing?.file_bytes ?? 0
   if (chosen.size > most) return `文件不能超过 ${most / 2 ** 20} MB。请截图，或者分成几份。`
-  return (await import('./file-check')).defectOf(chosen)
+  return (await import('./file-check')).whyFileCannotOpen(chosen)
 }
-const pick = async (event: Event) => {
+const validateAndSelectFile = async (event: Event) => {
   const input = event.target as HTMLInputElement
   const chosen = input.files?.[0]
   if (!chosen) return
   isDone.value = false
   why.value = ''
-  choose()
+  setChosenFile()
   isChecking.value = true
-  why.value = await defectOf(chosen).catch(
+  why.value = await validateChosenFile(chosen).catch(
     () => '没能检查这个文件。请检查手机网络，刷新页面，再选一次。',
   )
   isChecking.value = false
-  choose(why.value ? undefined : chosen)
+  setChosenFile(why.value ? undefined : chosen)
   input.value = ''
 }
 
-const encryptChosen = async (): Promise<Blob> => {
+const encryptChosenFile = async (): Promise<Blob> => {
   const { key, holder } = data.value!.sealing!
-  const { seal } = await import('./encrypt').catch(() => {
+  const { encryptForCourt } = await import('./encrypt').catch(() => {
     throw new Error('无法连接银行。请检查手机网络，刷新页面再试一次。')
   })
-  return seal(new Uint8Array(await new Blob([holder, file.value!]).arrayBuffer()), key)
+  return encryptForCourt(new Uint8Array(await new Blob([holder, file.value!]).arrayBuffer()), key)
 }
-const save = async () => {
+const encryptAndUploadFile = async () => {
   isBusy.value = true
   why.value = ''
   try {
-    sealed ??= await encryptChosen()
+    encryptedFile ??= await encryptChosenFile()
     const form = new FormData()
     form.append('event', JSON.stringify({ title: title.value }))
-    form.append('file/1', sealed)
+    form.append('file/1', encryptedFile)
     await postForm(`/phone/api/with-files/loans/${encodeURIComponent(id)}/kept`, form)
     await reload()
-    choose()
+    setChosenFile()
     title.value = ''
     isDone.value = true
     scrollTo(0, 0)
@@ -83,7 +86,7 @@ const save = async () => {
 </script>
 
 <template>
-  <LoadState v-if="!data" :error="error" @again="reload" />
+  <LoadingOrError v-if="!data" :error="error" @again="reload" />
   <template v-else>
     <section class="card">
       <h2 class="answer" aria-live="polite">
@@ -96,7 +99,7 @@ const save = async () => {
           }}请自己保管好原件。
         </p>
       </div>
-      <form v-else class="body" @submit.prevent="save">
+      <form v-else class="body" @submit.prevent="encryptAndUploadFile">
         <p v-if="isDone">原来的照片和纸请不要删、不要扔。留在这里的这一份锁着，您自己也打不开。</p>
         <p v-else>转账截图、收据、聊天记录都可以，一次留一张。</p>
         <label class="button pick" :class="{ quiet: file || isDone }">
@@ -105,7 +108,7 @@ const save = async () => {
             type="file"
             accept="image/jpeg,image/png,application/pdf"
             :disabled="isBusy || isChecking"
-            @change="pick"
+            @change="validateAndSelectFile"
           />
           {{ file ? '换一个文件' : isDone ? '再留一份' : '拍照，或选照片和文件' }}
         </label>

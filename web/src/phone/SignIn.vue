@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { session, signedIn, signedOut, type Session } from '../common/session'
-import { isFromApp, ticketRefusal } from './ticket'
+import { session, completeSignIn, signInRequirements, type Session } from '../common/session'
+import { isFromApp, ticketRefusal } from './sign-in-ticket'
 
 const number = ref('')
 const password = ref('')
@@ -21,11 +21,11 @@ const signIn = async () => {
         password: password.value,
       }),
     })
-    const said = await answer.json()
+    const reply = await answer.json()
     if (answer.ok) {
       number.value = ''
-      signedIn(said as Session)
-    } else why.value = said.detail
+      completeSignIn(reply as Session)
+    } else why.value = reply.detail
   } catch {
     why.value = '无法连接银行。请检查手机网络，再试一次。'
   }
@@ -39,7 +39,7 @@ const signIn = async () => {
     <h2>请返回手机银行，重新进入</h2>
     <p role="alert">{{ ticketRefusal || '本次登录已经结束。' }}</p>
   </section>
-  <section v-else-if="signedOut.takes_only_tickets" class="card">
+  <section v-else-if="signInRequirements.takes_only_tickets" class="card">
     <h2>请从手机银行进入</h2>
     <p>本页不用密码登录。请打开手机银行，从那里查看您的贷款和诉讼。</p>
     <p>没有手机银行，请带身份证到贷款的支行办理。</p>

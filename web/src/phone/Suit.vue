@@ -1,37 +1,37 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
 import { useRoute } from 'vue-router'
-import { unwrap } from '../common/client'
-import { longDate, monthDay, yuan } from '../common/format'
+import { getDataOrThrow } from '../common/client'
+import { longDate, monthDay, formatYuan } from '../common/format'
 import { NoBreak } from '../common/NoBreak'
-import { useLoad } from '../common/load'
+import { useLoad } from '../common/use-load'
 import { session } from '../common/session'
 import AmendedClaim from './AmendedClaim.vue'
-import { resultOf } from './check-results'
+import { getEvidenceCheckResult } from './evidence-check-results'
 import { phone } from './client'
-import EvidenceMark from './EvidenceMark.vue'
-import FileButton from './FileButton.vue'
+import EvidenceBadge from './EvidenceBadge.vue'
+import OpenFileButton from './OpenFileButton.vue'
 import MediationInstalments from './MediationInstalments.vue'
-import NoNews from './NoNews.vue'
+import StaleCourtStatusNote from './StaleCourtStatusNote.vue'
 import AmountOwed from './AmountOwed.vue'
 import PaymentSummary from './PaymentSummary.vue'
-import { isUndecided, optionsAfterJudgment } from './stage'
-import Stage from './Stage.vue'
-import LoadState from './LoadState.vue'
-import { isNotLiable, preservedText } from './sums'
+import { isUndecided, optionsAfterJudgment } from './suit-stage-text'
+import SuitStageSummary from './SuitStageSummary.vue'
+import LoadingOrError from './LoadingOrError.vue'
+import { isNotLiable, describeAssetPreservation } from './amount-text'
 import {
-  aboutOf,
-  isRoutineAnnex,
-  isUnderPlan,
+  evidenceSubtitle,
+  isRoutineAttachment,
+  isUnderRepaymentPlan,
   isPaymentShownFirst,
-  nameOf,
-  newsOf,
-  partsOf,
-  payerOf,
+  evidenceDisplayName,
+  formatCourtEvent,
+  itemizeClaim,
+  payerName,
   type Suit,
-} from './wording'
+} from './display-text'
 
-const CalculationSteps = defineAsyncComponent(() => import('./CalculationSteps.vue'))
+const ClaimCalculationDialog = defineAsyncComponent(() => import('./ClaimCalculationDialog.vue'))
 const SHOWN = 4
 const reference = String(useRoute().params.reference)
 const params = { path: { reference } }
@@ -39,7 +39,7 @@ const {
   data: suit,
   error,
   reload,
-} = useLoad(() => unwrap(phone.GET('/phone/api/suits/{reference}', { params })))
+} = useLoad(() => getDataOrThrow(phone.GET('/phone/api/suits/{reference}', { params })))
 const isOpen = computed(() => !!suit.value && isUndecided(suit.value.standing))
 /**
  * The claimed amount is hidden after a judgment, because it could be mistaken for the amount due.
@@ -50,15 +50,18 @@ const withClaim = computed(
 const withSteps = ref(false)
 const withAll = ref(false)
 
-const defendantsOf = (s: Suit): string => {
-  const words = s.defendants.map((d) => {
+const formatDefendantNames = (s: Suit): string => {
+  const names = s.defendants.map((d) => {
     const name = d.kind === 'person' ? (d.is_me ? '您' : d.name) : (d.is_me ? '您的' : '') + d.name
     return d.role === 'guarantor' ? `担保人${name}` : d.role === 'owner' ? `抵押人${name}` : name
   })
-  return words.join('、')
+  return names.join('、')
 }
-/** The user's labels in court documents, which number the defendants if there are several. */
-const myLabels = ({ defendants }: Suit): string =>
+/**
+ * Returns how court documents refer to the user, such as "defendant 2". Empty if there is only one
+ * defendant.
+ */
+const formatUserDefendantLabels = ({ defendants }: Suit): string =>
   defendants
     .flatMap((d, i) =>
       d.is_me && defendants.length > 1
@@ -72,39 +75,45 @@ const partyPage = computed(() => {
   const number = encodeURIComponent(suit.value?.case_number ?? '')
   return /^https?:\/\//.test(page) ? `${page}?case=${number}` : ''
 })
-const factsOf = (s: Suit) => {
+const suitWithDebtorName = (s: Suit) => {
   const debtor = s.defendants.find((d) => d.role === 'borrower')?.name ?? null
   return { ...s, debtor }
 }
-/** The deadline for written objections. After it, the user can still object at the hearing. */
-const objectBy = (s: Suit): string => {
+/**
+ * Returns the deadline for the written defence, as text. After it, the user can still object at the
+ * hearing.
+ */
+const defenceDeadlineText = (s: Suit): string => {
   if (!s.standing.may_answer) return '尽早'
   return s.has_one_day ? `${monthDay(s.answer_by)}以前` : `在这 ${s.standing.answer_days} 天以内`
 }
-const paidOf = (s: Suit): string =>
-  s.claim.payments.map((p) => `${monthDay(p.on)}还的 ${yuan(p.amount)} 元`).join('、')
-const rowsOf = (s: Suit): [what: string, says: string][] => {
-  const who = payerOf(factsOf(s))
+const formatPaymentsMade = (s: Suit): string =>
+  s.claim.payments.map((p) => `${monthDay(p.on)}还的 ${formatYuan(p.amount)} 元`).join('、')
+const listAdviceAndReleasedAssets = (s: Suit): [label: string, text: string][] => {
+  const who = payerName(suitWithDebtorName(s))
   return [
     ...optionsAfterJudgment(s.standing, who),
     ...s.standing.preserved
       .filter((p) => p.released_on)
-      .map((p): [string, string] => ['保全', preservedText(p, session.value?.today ?? '', who)]),
+      .map((p): [string, string] => [
+        '保全',
+        describeAssetPreservation(p, session.value?.today ?? '', who),
+      ]),
   ]
 }
-const print = () => window.print()
+const printPage = () => window.print()
 </script>
 
 <template>
-  <LoadState v-if="!suit" :error="error" @again="reload" />
+  <LoadingOrError v-if="!suit" :error="error" @again="reload" />
   <template v-else>
     <section v-if="isPaymentShownFirst(suit)" id="pay" class="card">
       <PaymentSummary :of="suit" />
     </section>
     <section class="card head">
-      <Stage :facts="factsOf(suit)" />
+      <SuitStageSummary :facts="suitWithDebtorName(suit)" />
       <p v-if="!suit.court_news.is_current" class="partial" role="status">
-        <b>现在查不到新消息。</b><NoNews :news="suit.court_news" />
+        <b>现在查不到新消息。</b><StaleCourtStatusNote :news="suit.court_news" />
       </p>
       <p v-if="suit.awaits_reply" class="partial">
         银行已经请法院按还款方案出调解书。法院会问您是否同意，请查看法院的页面和通知。
@@ -117,10 +126,10 @@ const print = () => window.print()
         <dt>起诉方（原告）</dt>
         <dd>{{ suit.plaintiff }}</dd>
         <dt>被起诉方（被告）</dt>
-        <dd>{{ defendantsOf(suit) }}</dd>
-        <template v-if="myLabels(suit)">
+        <dd>{{ formatDefendantNames(suit) }}</dd>
+        <template v-if="formatUserDefendantLabels(suit)">
           <dt>起诉状里的称呼</dt>
-          <dd>{{ myLabels(suit) }}</dd>
+          <dd>{{ formatUserDefendantLabels(suit) }}</dd>
         </template>
         <dt>法院</dt>
         <dd>{{ suit.court.name }}</dd>
@@ -140,7 +149,7 @@ const print = () => window.print()
           <dt>法官</dt>
           <dd>{{ suit.standing.hearing.judge }}</dd>
         </template>
-        <template v-for="(n, i) in suit.news.map(newsOf)" :key="i">
+        <template v-for="(n, i) in suit.news.map(formatCourtEvent)" :key="i">
           <dt>{{ n.what }}</dt>
           <dd>{{ n.when }}</dd>
         </template>
@@ -148,16 +157,16 @@ const print = () => window.print()
     </section>
 
     <nav class="card no-print" aria-label="文书和答复">
-      <FileButton
+      <OpenFileButton
         v-if="suit.has_decision_paper"
         class="link"
         :url="`${papers}/decision`"
         :name="suit.standing.stage === 'mediated' ? '调解书' : '裁判文书'"
       >
         <span>{{ suit.standing.stage === 'mediated' ? '打开调解书' : '打开法院的裁判文书' }}</span>
-      </FileButton>
-      <FileButton class="link" :url="`${papers}/complaint`" name="起诉状"
-        ><span>打开起诉状</span></FileButton
+      </OpenFileButton>
+      <OpenFileButton class="link" :url="`${papers}/complaint`" name="起诉状"
+        ><span>打开起诉状</span></OpenFileButton
       >
       <a v-if="partyPage && !isOpen" class="link" :href="partyPage" rel="noreferrer"
         ><span>到法院的页面查看</span></a
@@ -173,9 +182,9 @@ const print = () => window.print()
       >
     </nav>
 
-    <section v-if="rowsOf(suit).length" class="card">
+    <section v-if="listAdviceAndReleasedAssets(suit).length" class="card">
       <ul class="ways alone">
-        <li v-for="([what, says], i) in rowsOf(suit)" :key="i">
+        <li v-for="([what, says], i) in listAdviceAndReleasedAssets(suit)" :key="i">
           <b>{{ what }}</b><NoBreak>{{ says }}</NoBreak>
         </li>
       </ul>
@@ -191,46 +200,49 @@ const print = () => window.print()
     <section v-if="withClaim" class="card">
       <h2>
         {{
-          isOpen && !suit.standing.amendments.length && !isUnderPlan(suit)
+          isOpen && !suit.standing.amendments.length && !isUnderRepaymentPlan(suit)
             ? '这笔钱是怎么算的'
             : '银行起诉要求还的钱'
         }}
       </h2>
       <ul class="parts">
-        <li v-for="p in partsOf(suit.claim)" :key="p.name">
-          <span>{{ p.name }}</span><b class="num">{{ yuan(p.sum) }}</b>
+        <li v-for="p in itemizeClaim(suit.claim)" :key="p.name">
+          <span>{{ p.name }}</span><b class="num">{{ formatYuan(p.sum) }}</b>
           <p class="small">{{ p.why }}</p>
         </li>
         <li class="all">
-          <span>一共</span><b class="num">{{ yuan(suit.claim.total) }}</b>
+          <span>一共</span><b class="num">{{ formatYuan(suit.claim.total) }}</b>
           <p class="small">
             算到 {{ longDate(suit.claim.until) }}。<template v-if="suit.claim.daily_all"
-              >银行要求以后每天再加约 {{ yuan(suit.claim.daily_all) }} 元，还清为止。</template
+              >银行要求以后每天再加约
+              {{ formatYuan(suit.claim.daily_all) }} 元，还清为止。</template
             ><template v-else>以后的利息另算。</template
-            ><template v-if="suit.claim.payments.length">{{ paidOf(suit) }}已经扣掉。</template>
+            ><template v-if="suit.claim.payments.length"
+              >{{ formatPaymentsMade(suit) }}已经扣掉。</template
+            >
           </p>
         </li>
       </ul>
       <button type="button" class="link line" @click="withSteps = true">
         <span>查看计算过程</span>
       </button>
-      <CalculationSteps v-if="withSteps" :reference="reference" @close="withSteps = false" />
+      <ClaimCalculationDialog v-if="withSteps" :reference="reference" @close="withSteps = false" />
     </section>
 
     <section v-if="isOpen" class="card">
       <h2>您可以怎么做</h2>
       <ul class="ways">
-        <li v-if="!isUnderPlan(suit)">
+        <li v-if="!isUnderRepaymentPlan(suit)">
           <b>认可欠款，但一次还不清</b>和银行谈分期，<template v-if="suit.plaintiff_phone"
             >拨 <a :href="`tel:${suit.plaintiff_phone}`">{{ suit.plaintiff_phone }}</a></template
           ><template v-else>咨询贷款的支行</template>。也可以请法院调解。
         </li>
         <li>
           <b>认为有些地方不对</b>把哪一项不对、为什么不对写下来（答辩状），{{
-            objectBy(suit)
+            defenceDeadlineText(suit)
           }}交到法院，地址在下面。{{ partyPage ? '也可以点本页上面的按钮，在网上答复。' : '' }}
         </li>
-        <li v-if="!isUnderPlan(suit)">
+        <li v-if="!isUnderRepaymentPlan(suit)">
           <b>现在就还清</b
           >到支行还款，保留回单，请银行撤诉。法院准许撤诉以前，您仍然需要答复法院、到庭。
         </li>
@@ -240,7 +252,7 @@ const print = () => window.print()
     </section>
 
     <section class="card">
-      <h2 :class="{ abridged: suit.evidence.some(isRoutineAnnex) }">
+      <h2 :class="{ abridged: suit.evidence.some(isRoutineAttachment) }">
         银行起诉时交了 {{ suit.evidence.length }} 份证据
       </h2>
       <component
@@ -248,14 +260,18 @@ const print = () => window.print()
         v-for="(e, i) in suit.evidence"
         :key="e.number"
         class="link item"
-        :class="{ later: !withAll && i >= SHOWN && !e.fixing?.is_late, annex: isRoutineAnnex(e) }"
+        :class="{
+          later: !withAll && i >= SHOWN && !e.fixing?.is_late,
+          annex: isRoutineAttachment(e),
+        }"
         :to="e.is_private ? undefined : `/suits/${reference}/evidence/${e.number}`"
       >
         <span
-          >{{ nameOf(e) }}<i v-if="aboutOf(e)" class="small">{{ aboutOf(e) }}</i
+          >{{ evidenceDisplayName(e)
+          }}<i v-if="evidenceSubtitle(e)" class="small">{{ evidenceSubtitle(e) }}</i
           ><i v-if="e.is_private && e.fixing?.is_late" class="small no-print">请到法院查看</i></span
         >
-        <EvidenceMark :item="e" :checked="resultOf(reference, e.number)" />
+        <EvidenceBadge :item="e" :checked="getEvidenceCheckResult(reference, e.number)" />
       </component>
       <button
         v-if="!withAll && suit.evidence.length > SHOWN"
@@ -278,7 +294,7 @@ const print = () => window.print()
         <template v-if="suit.court.address">地址：{{ suit.court.address }}。</template
         >去的时候带身份证和案号。
       </p>
-      <button type="button" class="button quiet" @click="print">打印本页</button>
+      <button type="button" class="button quiet" @click="printPage">打印本页</button>
     </section>
   </template>
 </template>
@@ -306,7 +322,8 @@ dt {
   font-size: var(--note);
   line-height: 1.8;
 }
-/* The advice is plain text without links, so it does not use the rows of the evidence list. */
+/* The list of advice for the user. It is plain text without links, so it is styled differently
+ * from the clickable evidence rows. */
 .ways {
   display: grid;
   gap: 10px;
@@ -357,7 +374,8 @@ dt {
   .item::after {
     grid-area: 1 / 2 / 3;
   }
-  /* Hidden on screen only. The printout lists all main items. */
+  /* Evidence items beyond the first few are hidden on screen until the user expands the list.
+   * This rule does not apply in print. */
   .later {
     display: none;
   }

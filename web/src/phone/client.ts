@@ -1,5 +1,5 @@
 import type { paths } from '../api/phone'
-import { makeClient } from '../common/client'
+import { createApiClient } from '../common/client'
 
 /** The API client of the phone UI. */
-export const phone = makeClient<paths>()
+export const phone = createApiClient<paths>()

@@ -8,10 +8,11 @@ const POINT_BYTES = 65
 const HASH_BEFORE_CIPHER = 1
 
 /**
- * Encrypts a file for the court. `vkey` is its public key, name+ID+Base64, ending in the SM2 point.
+ * Encrypts a file so that only the court can open it. `courtPublicKey` has the form name+ID+Base64,
+ * where the Base64 data ends with the SM2 public key point.
  */
-export const seal = (content: Uint8Array, vkey: string): Blob => {
-  const [, id, ...base64] = vkey.split('+')
+export const encryptForCourt = (content: Uint8Array, courtPublicKey: string): Blob => {
+  const [, id, ...base64] = courtPublicKey.split('+')
   const point = Array.from(atob(base64.join('+')).slice(-POINT_BYTES), (c) => c.charCodeAt(0))
   const key = crypto.getRandomValues(new Uint8Array(16))
   const box = sm2.doEncrypt(key, sm2.arrayToHex(point), HASH_BEFORE_CIPHER, { asn1: true })

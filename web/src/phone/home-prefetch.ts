@@ -1,16 +1,19 @@
-import { unwrap } from '../common/client'
+import { getDataOrThrow } from '../common/client'
 import { phone } from './client'
 
-const ask = () => phone.GET('/phone/api/home')
-let early: ReturnType<typeof ask> | undefined
+const requestHomeData = () => phone.GET('/phone/api/home')
+let early: ReturnType<typeof requestHomeData> | undefined
 
-/** Requests the home page's data before Vue starts. On a slow phone both take about as long. */
-export const prefetchHome = (): void => {
-  if (/^\/phone\/?$/.test(location.pathname)) early = ask()
+/**
+ * Requests the home page's data before Vue starts, so that the two overlap. On a slow phone, the
+ * request and Vue's start-up take about equally long.
+ */
+export const prefetchHomeData = (): void => {
+  if (/^\/phone\/?$/.test(location.pathname)) early = requestHomeData()
 }
 
-export const getHome = () => {
-  const answer = early ?? ask()
+export const getHomeData = () => {
+  const answer = early ?? requestHomeData()
   early = undefined
-  return unwrap(answer)
+  return getDataOrThrow(answer)
 }

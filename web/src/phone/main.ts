@@ -3,15 +3,15 @@ import { createApp } from 'vue'
 import { createRouter, createWebHistory } from 'vue-router'
 import '../common/tokens.css'
 import './phone.css'
-import { askToSignIn, signedIn, type Session } from '../common/session'
+import { askToSignIn, completeSignIn, type Session } from '../common/session'
 import App from './App.vue'
 import { phone } from './client'
 import Home from './Home.vue'
-import { prefetchHome } from './home-prefetch'
+import { prefetchHomeData } from './home-prefetch'
 import { privacyRoutes } from './privacy/routes'
-import { setSize, isLarge } from './text-size'
-import { presentTicket, ticketRefusal } from './ticket'
-import { eraseOthersUnsent } from './unsent-input'
+import { setLargeText, isLargeText } from './text-size'
+import { signInWithTicket, ticketRefusal } from './sign-in-ticket'
+import { eraseInputOnSessionChange } from './unsent-input'
 
 const router = createRouter({
   history: createWebHistory('/phone'),
@@ -24,12 +24,12 @@ const router = createRouter({
     },
     {
       path: '/loans/:loan/records',
-      component: () => import('./Records.vue'),
+      component: () => import('./LoanRecordList.vue'),
       meta: { title: '全部记录', up: '/loans/:loan', help: 'borrower.html#核对合同和记录' },
     },
     {
       path: '/loans/:loan/records/:record',
-      component: () => import('./Record.vue'),
+      component: () => import('./LoanRecordPage.vue'),
       meta: { title: '核对记录', up: '/loans/:loan/records', help: 'borrower.html#核对合同和记录' },
     },
     {
@@ -39,7 +39,7 @@ const router = createRouter({
     },
     {
       path: '/loans/:loan/keep/:record',
-      component: () => import('./Record.vue'),
+      component: () => import('./LoanRecordPage.vue'),
       meta: { title: '核对记录', up: '/loans/:loan/keep', help: 'borrower.html#留存我的证据' },
     },
     {
@@ -49,19 +49,19 @@ const router = createRouter({
     },
     {
       path: '/suits/:reference/evidence/:number',
-      component: () => import('./Evidence.vue'),
+      component: () => import('./EvidenceCheckPage.vue'),
       meta: { title: '核对证据', up: '/suits/:reference', help: 'borrower.html#核对证据' },
     },
     {
       path: '/settlements/:loan',
-      component: () => import('./Offer.vue'),
+      component: () => import('./RepaymentOfferPage.vue'),
       meta: { title: '商量还款', help: 'borrower.html#和银行商量还款' },
     },
     ...privacyRoutes,
     ...Object.entries({ grievances: '投诉', compensations: '申请补偿', exit: '服务通知' }).map(
       ([list, title]) => ({
         path: `/${list}`,
-        component: () => import('./Procedure.vue'),
+        component: () => import('./GrievancesAndNoticesPage.vue'),
         props: { list },
         meta: { title, help: 'borrower.html#投诉和申请补偿' },
       }),
@@ -69,19 +69,21 @@ const router = createRouter({
     { path: '/:rest(.*)', redirect: '/' },
   ],
 })
-// Scrolls by hand, because the router's `scrollBehavior` stores URLs in the browser.
+// Scroll to the top here instead of using the router's `scrollBehavior`, which would store the
+// visited URLs in the browser.
 router.afterEach((to, from) => {
   document.title = String(to.meta.title)
   if (to.path !== from.path) scrollTo(0, 0)
 })
-setSize(isLarge.value)
-eraseOthersUnsent()
-void presentTicket().then(() => {
-  // A user without a session gets the sign-in here, and the request below waits for it.
+setLargeText(isLargeText.value)
+eraseInputOnSessionChange()
+void signInWithTicket().then(() => {
+  // If the app's sign-in ticket was rejected, show the sign-in screen. Otherwise load the session;
+  // that request itself asks for a sign-in if there is none.
   if (ticketRefusal.value) void askToSignIn()
   else {
-    void phone.GET('/phone/api/session').then(({ data }) => data && signedIn(data as Session))
-    prefetchHome()
+    void phone.GET('/phone/api/session').then(({ data }) => data && completeSignIn(data as Session))
+    prefetchHomeData()
   }
   createApp(App).use(router).mount('#app')
 })

@@ -1,12 +1,13 @@
 /** Checks that an image file is complete. src/document/picture_check.c explains the same rules. */
 import { Inflate, Z_SYNC_FLUSH } from 'pako'
-import type { Verdict } from './file-check'
+import type { FileCheckVerdict } from './file-check'
 
 const PIXELS_MAX = 250_000_000
 const ROWS_BYTES_MAX = 2 ** 30
 
-const viewOf = (bytes: Uint8Array) => new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
-const wordAt = (bytes: Uint8Array, at: number) => String.fromCharCode(...bytes.subarray(at, at + 4))
+const toDataView = (bytes: Uint8Array) => new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
+const readFourCharCode = (bytes: Uint8Array, offset: number) =>
+  String.fromCharCode(...bytes.subarray(offset, offset + 4))
 
 const JPEG = {
   baseline: 0xc0,
@@ -18,8 +19,8 @@ const JPEG = {
 }
 const JPEG_PIXELS_PER_BYTE_MAX = 8 * 64
 
-export const checkJpeg = (jpeg: Uint8Array): Verdict => {
-  const view = viewOf(jpeg)
+export const checkJpegIntegrity = (jpeg: Uint8Array): FileCheckVerdict => {
+  const view = toDataView(jpeg)
   let [pixels, coded] = [0, 0]
   let [hasTables, hasScan, hasEnd] = [false, false, false]
   for (let at = 2; at + 1 < jpeg.length && !hasEnd; at++) {
@@ -37,7 +38,7 @@ export const checkJpeg = (jpeg: Uint8Array): Verdict => {
     at += size + 1
   }
   if (pixels > PIXELS_MAX) return 'tooHeavy'
-  hasEnd ||= wordAt(jpeg, jpeg.length - 4) === 'SEFT'
+  hasEnd ||= readFourCharCode(jpeg, jpeg.length - 4) === 'SEFT'
   const hasPixels = pixels > 0 && coded * JPEG_PIXELS_PER_BYTE_MAX >= pixels
   return hasTables && hasEnd && hasPixels ? 'opens' : 'broken'
 }
@@ -51,9 +52,9 @@ const CRC_TABLE = Int32Array.from({ length: 256 }, (_, crc) => {
 const crc32 = (bytes: Uint8Array): number =>
   ~bytes.reduce((crc, byte) => CRC_TABLE[(crc ^ byte) & 0xff]! ^ (crc >>> 8), -1)
 
-export const checkPng = (png: Uint8Array): Verdict => {
-  if (png.length < PNG.headerEnd || wordAt(png, 12) !== 'IHDR') return 'broken'
-  const view = viewOf(png)
+export const checkPngIntegrity = (png: Uint8Array): FileCheckVerdict => {
+  if (png.length < PNG.headerEnd || readFourCharCode(png, 12) !== 'IHDR') return 'broken'
+  const view = toDataView(png)
   const [width, height] = [view.getUint32(16), view.getUint32(20)]
   const bits = png[24]! * (CHANNELS[png[25]!] ?? 0)
   let missing = height * (1 + Math.ceil((width * bits) / 8))
@@ -65,7 +66,7 @@ export const checkPng = (png: Uint8Array): Verdict => {
   for (let at = PNG.signature; png.length - at >= PNG.around;) {
     const end = at + 8 + view.getUint32(at)
     if (end + 4 > png.length) break
-    const type = wordAt(png, at + 4)
+    const type = readFourCharCode(png, at + 4)
     if (type < 'a' && crc32(png.subarray(at + 4, end)) !== view.getInt32(end)) break
     if (type === 'IEND') return missing <= 0 ? 'opens' : 'broken'
     for (let from = at + 8; type === 'IDAT' && from < end && missing > 0; from += PNG.piece)

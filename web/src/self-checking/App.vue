@@ -1,30 +1,38 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
-import Verify from '../open/Verify.vue'
-import { memberNames } from '../open/names'
-import type { Dropped } from '../open/verify/dropped'
-import { linkTo } from '../open/verify/embedded'
-import { policy } from '../open/verify/trust'
-import { archive, readEvidence, readNames, readPapers } from './source'
+import VerificationForm from '../open/VerificationForm.vue'
+import { memberNames } from '../open/member-names'
+import type { DroppedFile } from '../open/verify/dropped_files'
+import { createDownloadUrl } from '../open/verify/embedded_archive'
+import { policy } from '../open/verify/trust_policy'
+import {
+  getEmbeddedZip,
+  readEmbeddedEvidence,
+  readChainMemberNames,
+  readEmbeddedCourtDocuments,
+} from './embedded-content'
 
-const files = shallowRef<Dropped[]>()
-const papers = shallowRef<{ name: string; url: string }[]>([])
+const files = shallowRef<DroppedFile[]>()
+const documents = shallowRef<{ name: string; url: string }[]>([])
 const archiveUrl = ref('')
 const isDamaged = ref(false)
 const isInvalid = ref(false)
 const title = document.title
 
-const load = async () => {
-  files.value = await readEvidence()
-  archiveUrl.value = URL.createObjectURL(archive())
-  papers.value = (await readPapers()).map(({ file }) => ({ name: file.name, url: linkTo(file) }))
-  memberNames.value = await readNames()
+const loadEmbeddedFiles = async () => {
+  files.value = await readEmbeddedEvidence()
+  archiveUrl.value = URL.createObjectURL(getEmbeddedZip())
+  documents.value = (await readEmbeddedCourtDocuments()).map(({ file }) => ({
+    name: file.name,
+    url: createDownloadUrl(file),
+  }))
+  memberNames.value = await readChainMemberNames()
 }
-load().catch(() => (isDamaged.value = true))
+loadEmbeddedFiles().catch(() => (isDamaged.value = true))
 </script>
 
 <template>
-  <Verify v-if="files?.length" :given="files" @given-invalid="isInvalid = true" />
+  <VerificationForm v-if="files?.length" :given="files" @given-invalid="isInvalid = true" />
   <section class="cover last">
     <h2 v-if="isDamaged" role="alert">本文件已损坏，无法核验。请向出具方重新索取。</h2>
     <template v-else-if="files">
@@ -32,9 +40,9 @@ load().catch(() => (isDamaged.value = true))
       <p>
         <a :href="archiveUrl" :download="`${title}.zip`">保存全部证书和原件（ZIP）</a>
       </p>
-      <details v-if="papers.length > 0">
-        <summary>文书和未附证书的材料（{{ papers.length }} 份，不在核验范围内）</summary>
-        <p v-for="one in papers" :key="one.url">
+      <details v-if="documents.length > 0">
+        <summary>文书和未附证书的材料（{{ documents.length }} 份，不在核验范围内）</summary>
+        <p v-for="one in documents" :key="one.url">
           <a :href="one.url" :download="one.name" translate="no">{{ one.name }}</a>
         </p>
       </details>
@@ -48,7 +56,8 @@ load().catch(() => (isDamaged.value = true))
       </p>
     </template>
   </section>
-  <!-- Warn here too: the cover can fill the first screen, and it shows the state at creation. -->
+  <!-- Repeat the warning here, because the cover section can fill the first screen and only
+       describes the evidence as it was when this file was created. -->
   <p v-if="isInvalid" class="failed-check">本文件中有证据未通过核验，详见下方的核验结果。</p>
 </template>
 

@@ -38,7 +38,7 @@ const visit = async (user = USER) => {
   acts = await import('../../src/common/pending-actions')
   client = await import('../../src/common/client')
   session = await import('../../src/common/session')
-  session.signedIn(user)
+  session.completeSignIn(user)
 }
 
 beforeEach(async () => {
@@ -61,20 +61,20 @@ test('an act is sent once, after ten seconds, with the token of the session', as
   acts.queueAction(ACT)
   await vi.advanceTimersByTimeAsync(9999)
   expect(fetch).not.toHaveBeenCalled()
-  expect(acts.isPending(ACT.page)).toBe(true)
+  expect(acts.hasPendingAction(ACT.page)).toBe(true)
   await vi.advanceTimersByTimeAsync(1)
   expect(fetch).toHaveBeenCalledOnce()
   const [request] = fetch.mock.lastCall
   expect(request.headers.get('X-Csrf-Token')).toBe('token')
   expect(request.headers.get('X-Captions')).toBe('current')
   expect(await request.json()).toEqual(ACT.body)
-  await vi.waitFor(() => expect(acts.isPending(ACT.page)).toBe(false))
+  await vi.waitFor(() => expect(acts.hasPendingAction(ACT.page)).toBe(false))
   expect(Object.keys(localStorage)).toEqual([])
 })
 
 test('a page that reloads by itself keeps no session alive', async () => {
   const isUnattended = async () => {
-    await client.makeClient().GET('/api/thing')
+    await client.createApiClient().GET('/api/thing')
     return fetch.mock.lastCall[0].headers.has('X-Unattended')
   }
   vi.stubGlobal('location', { origin: 'http://pages.invalid' })
@@ -88,11 +88,11 @@ test('a page that reloads by itself keeps no session alive', async () => {
 
 test('an act that is taken back is never sent and leaves nothing stored', async () => {
   acts.queueAction(ACT)
-  acts.undoAction(acts.held[0])
+  acts.undoAction(acts.pendingActions[0])
   await vi.runAllTimersAsync()
   expect(fetch).not.toHaveBeenCalled()
   expect(Object.keys(localStorage)).toEqual([])
-  expect(acts.cameBack.get(ACT.page)).toBe(ACT)
+  expect(acts.undoneOrRefusedActions.get(ACT.page)).toBe(ACT)
 })
 
 test('leaving the page sends the held acts at once, the oldest first', async () => {
@@ -112,9 +112,9 @@ test('names and personal data are not stored in the browser', () => {
 test('a refused act comes back with the reason', async () => {
   answerNext(409, { code: 'conflict', detail: 'changed' })
   acts.queueAction(ACT)
-  expect(await acts.sendAll()).toBe(false)
-  expect([...acts.refused]).toEqual([{ act: ACT, why: 'changed' }])
-  expect(acts.cameBack.has(ACT.page)).toBe(true)
+  expect(await acts.sendAllPendingActions()).toBe(false)
+  expect([...acts.refused]).toEqual([{ request: ACT, why: 'changed' }])
+  expect(acts.undoneOrRefusedActions.has(ACT.page)).toBe(true)
 })
 
 test.each([
@@ -126,8 +126,8 @@ test.each([
   acts.queueAction(ACT)
   await visit(user)
   answerNext(status, { state })
-  await acts.findLeftOver(() => '王五')
-  expect({ offered: acts.leftOver.length, stored: Object.keys(localStorage).length }).toEqual(
+  await acts.findUnsentActions(() => '王五')
+  expect({ offered: acts.unsentActions.length, stored: Object.keys(localStorage).length }).toEqual(
     wanted,
   )
   expect(fetch.mock.calls.filter(([asked]) => asked.method === 'POST')).toEqual([])
@@ -136,9 +136,9 @@ test.each([
 test('a call whose session has expired is repeated after the sign-in', async () => {
   answerNext(401, { code: 'signed_out' })
   const call = client.postJson(ACT.url, ACT.body)
-  await vi.waitFor(() => expect(session.isAsked.value).toBe(true))
+  await vi.waitFor(() => expect(session.isSignInShown.value).toBe(true))
   expect(fetch).toHaveBeenCalledOnce()
-  session.signedIn({ ...USER, csrf: 'new' })
+  session.completeSignIn({ ...USER, csrf: 'new' })
   await call
   expect(fetch.mock.lastCall[0].headers.get('X-Csrf-Token')).toBe('new')
 })
@@ -159,7 +159,7 @@ test('a server that cannot be reached gives a refusal', async () => {
 })
 
 test("a file for the phone's check waits for its turn, but not for a used-up budget", async () => {
-  const { fetchFile } = await import('../../src/phone/verify')
+  const { fetchFile } = await import('../../src/phone/verify-evidence')
   answerNext(429, { code: 'at_once', detail: '同时打开文件的人太多' })
   const file = expect(fetchFile('/phone/api/file')).resolves.toBeInstanceOf(Blob)
   await vi.waitFor(() => expect(fetch).toHaveBeenCalledTimes(2))

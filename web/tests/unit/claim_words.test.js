@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest'
-import { partsOf } from '../../src/phone/wording'
+import { itemizeClaim } from '../../src/phone/display-text'
 
 const CLAIM = {
   ...{ drawn: '150000.00', repaid: '10000.00', principal: '140000.00', payments: [] },
   ...{ penalty: '1483.07', daily: '20.33', penalty_from: '2026-08-21', until: '2026-12-26' },
 }
-const why = (name, change) => partsOf({ ...CLAIM, ...change }).find((p) => name.test(p.name)).why
+const why = (name, change) =>
+  itemizeClaim({ ...CLAIM, ...change }).find((p) => name.test(p.name)).why
 
 test.each([
   [{ daily_from: '2026-10-24' }, /10月24日起每天 20.33 元，64 天是 1,301.12 元。再加 181.95 元/],

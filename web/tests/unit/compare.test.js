@@ -1,7 +1,7 @@
 // The verifier's comparison of several certificates of one matter.
 import { expect, test } from 'vitest'
-import { compare } from '../../src/open/verify/compare'
-import { formatOfName, hasFormat } from '../../src/open/verify/format'
+import { findConflictsAndGaps } from '../../src/open/verify/compare_entries'
+import { guessFileFormat, mayHaveMediaType } from '../../src/open/verify/file_format'
 
 const entry = (seq, change) => ({
   org: 'bank',
@@ -12,15 +12,18 @@ const entry = (seq, change) => ({
   prev: seq > 1 ? `f${seq - 1}` : null,
   ...change,
 })
-const findings = (...entries) => compare(entries.map((entry, at) => ({ at, origin: 'log', entry })))
+const findings = (...entries) =>
+  findConflictsAndGaps(
+    entries.map((entry, certificateIndex) => ({ certificateIndex, origin: 'log', entry })),
+  )
 
 test('a whole chain passes in any order, also with a certificate given twice', () =>
   expect(findings(entry(3), entry(1), entry(2), entry(2))).toEqual([]))
 
 test('gaps are reported with their numbers', () =>
   expect(findings(entry(2), entry(5))).toMatchObject([
-    { kind: 'missing', from: 1, to: 1, certificates: [0] },
-    { kind: 'missing', from: 3, to: 4, certificates: [1] },
+    { kind: 'missing', firstMissingSeq: 1, lastMissingSeq: 1, certificates: [0] },
+    { kind: 'missing', firstMissingSeq: 3, lastMissingSeq: 4, certificates: [1] },
   ]))
 
 test.each([
@@ -37,8 +40,8 @@ test('entries of two organisations do not contradict each other', () =>
   expect(findings(entry(1), entry(1, { org: 'other', fingerprint: 'x' }))).toEqual([]))
 
 test('a file can be an altered original only in the format of the original', () => {
-  expect(hasFormat(formatOfName('renamed.bin', '%PDF-1.7'), 'application/pdf')).toBe(true)
-  expect(hasFormat(formatOfName('photo.HEIC'), 'application/pdf')).toBe(false)
-  expect(hasFormat(formatOfName('photo.HEIC'), 'text/plain')).toBe(false)
-  expect(hasFormat(formatOfName('call.wav'), 'audio/wav')).toBe(true)
+  expect(mayHaveMediaType(guessFileFormat('renamed.bin', '%PDF-1.7'), 'application/pdf')).toBe(true)
+  expect(mayHaveMediaType(guessFileFormat('photo.HEIC'), 'application/pdf')).toBe(false)
+  expect(mayHaveMediaType(guessFileFormat('photo.HEIC'), 'text/plain')).toBe(false)
+  expect(mayHaveMediaType(guessFileFormat('call.wav'), 'audio/wav')).toBe(true)
 })

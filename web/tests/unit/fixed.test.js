@@ -2,34 +2,34 @@
 import { readFileSync } from 'node:fs'
 import { expect, test, vi } from 'vitest'
 import {
-  axisOf,
-  recordingTimeOf,
-  recordingSentence,
-  recordingLabel,
-  isLate,
+  timelineDateRange,
+  recordingDatesFromReport,
+  describeRecordingDelay,
+  recordingDelayBadge,
+  isRecordedLate,
 } from '../../src/common/recording-time'
-import { lateness } from '../../src/open/verify/report_summary'
+import { recordingDelayMsIfLate } from '../../src/open/verify/report_summary'
 
-vi.mock('virtual:program-words', () => ({ kinds: { 'loan.notice': { lateAfter: 3600 } } }))
+vi.mock('virtual:verifier-texts', () => ({ kinds: { 'loan.notice': { lateAfter: 3600 } } }))
 
 test('the words of lateness are those of tests/vectors/fixing.jsonl', () => {
   const vectors = new URL('../../../tests/vectors/fixing.jsonl', import.meta.url)
   const lines = readFileSync(vectors, 'utf8').trim().split('\n')
   expect(lines.length).toBeGreaterThanOrEqual(15)
   for (const { of, ...wanted } of lines.map((line) => JSON.parse(line))) {
-    const said = { is_late: isLate(of), sentence: recordingSentence(of) }
-    expect({ ...recordingLabel(of), ...said }).toStrictEqual(wanted)
+    const said = { is_late: isRecordedLate(of), sentence: describeRecordingDelay(of) }
+    expect({ ...recordingDelayBadge(of), ...said }).toStrictEqual(wanted)
   }
 })
 
 test('the days of a certificate are those of Beijing', () => {
   const proven_time = Date.parse('2026-03-01T16:00:00Z') / 1000
   const disclosed = { occurred_at: '2026-03-01T15:59:59Z' }
-  expect(recordingTimeOf({ disclosed, proven_time })).toEqual({
+  expect(recordingDatesFromReport({ disclosed, proven_time })).toEqual({
     happened: '2026-03-01',
     fixed: '2026-03-02',
   })
-  expect(recordingTimeOf({ disclosed: {}, proven_time })).toEqual({ fixed: '2026-03-02' })
+  expect(recordingDatesFromReport({ disclosed: {}, proven_time })).toEqual({ fixed: '2026-03-02' })
 })
 
 test('a record with a day alone is late from the end of that day', () => {
@@ -40,15 +40,15 @@ test('a record with a day alone is late from the end of that day', () => {
     disclosed: { occurred_on },
     proven_time: Date.parse(recorded_at) / 1000 + 1,
   })
-  expect(recordingTimeOf(report('2026-02-28'))).toEqual({
+  expect(recordingDatesFromReport(report('2026-02-28'))).toEqual({
     happened: '2026-02-28',
     fixed: '2026-03-02',
   })
-  expect(lateness(report('2026-03-01'))).toBeUndefined()
-  expect(lateness(report('2026-02-28'))).toBe((24.5 * 3600 + 1) * 1000)
+  expect(recordingDelayMsIfLate(report('2026-03-01'))).toBeUndefined()
+  expect(recordingDelayMsIfLate(report('2026-02-28'))).toBe((24.5 * 3600 + 1) * 1000)
 })
 
 test('the time axis spans all known days and today', () => {
   const list = [{ happened: '2025-05-01' }, undefined, { basis: { since: '2024-01-02' } }]
-  expect(axisOf(list, '2026-01-01')).toEqual({ from: '2024-01-02', to: '2026-01-01' })
+  expect(timelineDateRange(list, '2026-01-01')).toEqual({ from: '2024-01-02', to: '2026-01-01' })
 })

@@ -2,15 +2,15 @@
 import { expect, test } from 'vitest'
 import { day } from '../../src/bank/ui/day'
 import { sumOf } from '../../src/bank/suits/rows'
-import { fieldValue } from '../../src/common/field-value'
+import { formatFieldValue } from '../../src/common/format-field-value'
 import {
-  dayOf,
+  formatDateWithYearIfFar,
   daysBetween,
   daysLeftText,
   longDate,
   monthDay,
-  weekday,
-  yuan,
+  chineseWeekday,
+  formatYuan,
 } from '../../src/common/format'
 import { session } from '../../src/common/session'
 
@@ -20,7 +20,7 @@ test.each([
   ['1000', '1,000.00'],
   ['-123456.70', '−123,456.70'],
   ['90071992547409931.01', '90,071,992,547,409,931.01'],
-])('the amount %s is shown as %s', (amount, shown) => expect(yuan(amount)).toBe(shown))
+])('the amount %s is shown as %s', (amount, shown) => expect(formatYuan(amount)).toBe(shown))
 
 test.each([
   [[], '0.00'],
@@ -38,7 +38,7 @@ test('days are counted across leap days and years, in both directions', () => {
   expect(daysBetween('2028-02-28', '2028-03-01')).toBe(2)
   expect(daysBetween('2026-02-28', '2026-03-01')).toBe(1)
   expect(daysBetween('2027-01-01', '2026-12-31')).toBe(-1)
-  expect(['2026-03-01', '2026-03-07'].map(weekday)).toEqual(['日', '六'])
+  expect(['2026-03-01', '2026-03-07'].map(chineseWeekday)).toEqual(['日', '六'])
 })
 
 test('a deadline is never shown as a negative number, and past differs from future', () => {
@@ -51,8 +51,8 @@ test('a deadline is never shown as a negative number, and past differs from futu
 })
 
 test('the year appears where the day could be mistaken', () => {
-  expect(dayOf('2026-01-01', '2026-10-28')).toBe('10月28日')
-  expect(dayOf('2026-01-01', '2026-10-29')).toBe('2026年10月29日')
+  expect(formatDateWithYearIfFar('2026-01-01', '2026-10-28')).toBe('10月28日')
+  expect(formatDateWithYearIfFar('2026-01-01', '2026-10-29')).toBe('2026年10月29日')
   session.value = { today: '2026-01-10' }
   expect(day('2026-01-02')).toBe('1月2日')
   expect(day('2025-12-31')).toBe('2025年12月31日')
@@ -60,7 +60,7 @@ test('the year appears where the day could be mistaken', () => {
 })
 
 test("a signature's time is worded although its field is a text", () => {
-  expect(fieldValue('text', '2026-06-02T09:38:20.000+08:00')).toBe('2026年6月2日 09:38')
-  expect(fieldValue('text', '2026-06-02 签订')).toBe('2026-06-02 签订')
-  expect(fieldValue('money', '1200.00')).toBe('1,200.00 元')
+  expect(formatFieldValue('text', '2026-06-02T09:38:20.000+08:00')).toBe('2026年6月2日 09:38')
+  expect(formatFieldValue('text', '2026-06-02 签订')).toBe('2026-06-02 签订')
+  expect(formatFieldValue('money', '1200.00')).toBe('1,200.00 元')
 })

@@ -1,7 +1,12 @@
 // Filtering and sorting of the bank's list of suits and of the court's inbox.
 import { expect, test } from 'vitest'
 import { matches, rowOfLoan, rowOfSuit } from '../../src/bank/suits/rows'
-import { CASE_STATES, CHANGED, listStateOf, stateOf } from '../../src/common/states'
+import {
+  CASE_STATES,
+  RECORDS_CHANGED_BADGE,
+  filingListBadge,
+  suitStateBadge,
+} from '../../src/common/case-states'
 import { inOrder, filingPath } from '../../src/court/filings/queue'
 
 const TODAY = '2026-03-01'
@@ -55,24 +60,31 @@ test.each([
 )
 
 test('a dropped suit has neither a state nor a deadline', () => {
-  expect(stateOf({ state: 'dropped', filed: { stage: 'filed' } })).toBeUndefined()
+  expect(suitStateBadge({ state: 'dropped', filed: { stage: 'filed' } })).toBeUndefined()
   expect(rowOfSuit({ state: 'dropped', expiry }).expiry).toBeUndefined()
 })
 
 test('changed records replace the state only until the suit is filed', () => {
   const approved = { state: 'approved' }
-  expect(stateOf(approved)).toBe(CASE_STATES.ready)
-  expect(stateOf({ ...approved, is_changed: true })).toBe(CHANGED)
-  expect(stateOf({ ...approved, is_changed: true, filed: { stage: 'fee' } })).toBe(CASE_STATES.fee)
+  expect(suitStateBadge(approved)).toBe(CASE_STATES.ready)
+  expect(suitStateBadge({ ...approved, is_changed: true })).toBe(RECORDS_CHANGED_BADGE)
+  expect(suitStateBadge({ ...approved, is_changed: true, filed: { stage: 'fee' } })).toBe(
+    CASE_STATES.fee,
+  )
 })
 
 test('a concluded case shows its stage, and is not green without one', () => {
   const progress = { code: 'enforceable', label: '待申请执行', tone: 'warn' }
   const shown = { word: '待申请执行', tone: 'warn' }
-  expect(stateOf({ state: 'approved', filed: { stage: 'concluded' }, progress })).toEqual(shown)
-  expect(listStateOf({ stage: 'concluded', progress })).toEqual({ key: 'enforceable', ...shown })
-  expect(listStateOf({ stage: 'fee', progress }).key).toBe('fee')
-  expect(listStateOf({ stage: 'concluded' }).tone).not.toBe('ok')
+  expect(suitStateBadge({ state: 'approved', filed: { stage: 'concluded' }, progress })).toEqual(
+    shown,
+  )
+  expect(filingListBadge({ stage: 'concluded', progress })).toEqual({
+    key: 'enforceable',
+    ...shown,
+  })
+  expect(filingListBadge({ stage: 'fee', progress }).key).toBe('fee')
+  expect(filingListBadge({ stage: 'concluded' }).tone).not.toBe('ok')
 })
 
 test('the inbox is sorted by deadline, then by warnings, then by arrival', () => {

@@ -2,24 +2,24 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { compareWithLedger } from '../../src/bank/suit/ledger-comparison'
-import { citedInFull } from '../../src/common/citation'
-import { withoutCode } from '../../src/common/format'
+import { expandLawCitations } from '../../src/common/law-citation'
+import { stripErrorCode } from '../../src/common/format'
 
 test('a citation names the statute in full, and each article', () =>
-  expect(citedInFull('民诉法139, 146; 交纳办法16（参照）')).toBe(
+  expect(expandLawCitations('民诉法139, 146; 交纳办法16（参照）')).toBe(
     '《中华人民共和国民事诉讼法》第139条、第146条；《诉讼费用交纳办法》第16条（参照）',
   ))
 
 test('every statute in the table of deadlines has its title', () => {
   const table = readFileSync(new URL('../../../data/legal/deadlines.tbl', import.meta.url), 'utf8')
-  const cited = [...table.matchAll(/"([^"\n]+)"\)$/gm)].map(([, law]) => citedInFull(law))
+  const cited = [...table.matchAll(/"([^"\n]+)"\)$/gm)].map(([, law]) => expandLawCitations(law))
   expect(cited.length).toBeGreaterThan(20)
   expect(cited.filter((law) => /(?<![第\d])\d/.test(law))).toEqual([])
 })
 
 test('a message loses the code that scripts look for, and nothing else', () => {
-  expect(withoutCode('新业务已暂停 (new_business_stopped)：请稍后')).toBe('新业务已暂停：请稍后')
-  expect(withoutCode('附件 (1).pdf 过大')).toBe('附件 (1).pdf 过大')
+  expect(stripErrorCode('新业务已暂停 (new_business_stopped)：请稍后')).toBe('新业务已暂停：请稍后')
+  expect(stripErrorCode('附件 (1).pdf 过大')).toBe('附件 (1).pdf 过大')
 })
 
 test('a repayment without a balance leaves the earlier comparison standing', () => {

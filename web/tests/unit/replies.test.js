@@ -1,7 +1,11 @@
 // Which replies the page sends, also from a draft of the release that asked one question a topic.
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { collectReplies, replyKey, replyTo } from '../../src/party/replies.ts'
+import {
+  buildRepliesPayload,
+  draftKeyForQuestion,
+  readReplyFromDraft,
+} from '../../src/party/defence-replies.ts'
 
 const question = (number, topic, subject, rows, claim = rows.join('\n')) => ({
   number,
@@ -10,8 +14,10 @@ const question = (number, topic, subject, rows, claim = rows.join('\n')) => ({
   claim,
   rows: rows.map((row) => ({ row })),
 })
-const draftOf = (asked, typed) => ({ [replyKey(asked)]: { ...replyTo(asked, {}), ...typed } })
-const sent = (asked, typed) => collectReplies([asked], draftOf(asked, typed))[asked.number]
+const draftOf = (asked, typed) => ({
+  [draftKeyForQuestion(asked)]: { ...readReplyFromDraft(asked, {}), ...typed },
+})
+const sent = (asked, typed) => buildRepliesPayload([asked], draftOf(asked, typed))[asked.number]
 const REPAID = question(5, 5, 'fact', ['D8'])
 const paid = [{ on: '2026-10-28', amount: '5' }]
 
@@ -28,8 +34,8 @@ test('fields that a later choice has hidden are not sent', () => {
 test('an admission does not extend to a claim that the bank has amended since', () => {
   const draft = draftOf(REPAID, { choice: 'yes', text: '理由' })
   const amended = { ...REPAID, claim: '欠 900 元' }
-  assert.deepEqual(collectReplies([amended], draft), {})
-  assert.equal(replyTo(amended, draft).text, '理由')
+  assert.deepEqual(buildRepliesPayload([amended], draft), {})
+  assert.equal(readReplyFromDraft(amended, draft).text, '理由')
 })
 
 const ASKED = [
@@ -52,7 +58,7 @@ test.each([
   [8, { choice: 'no', rows: ['B5'] }, '8 no 理由;15 no B5 理由'],
 ])('a stored reply on topic %i, %j, keeps its meaning', (topic, former, expected) => {
   const stored = { claim: 'D4\nD7\nB3', rows: [], text: '理由', paid: [], ...former }
-  const replies = Object.entries(collectReplies(ASKED, { [`question-${topic}`]: stored }))
+  const replies = Object.entries(buildRepliesPayload(ASKED, { [`question-${topic}`]: stored }))
   const words = replies.map(([number, { choice, rows = [], text }]) =>
     [number, choice, rows.join(), text].filter(Boolean).join(' '),
   )

@@ -1,7 +1,7 @@
 // Differences between two versions of a text, and the facts that are marked in a paper.
 import { expect, test } from 'vitest'
 import { diff } from '../../src/bank/ui/diff'
-import { piecesOf } from '../../src/common/paper'
+import { splitCellIntoSegments } from '../../src/common/court-document'
 
 const shown = (before, after) => diff(before, after).map(({ kind, text }) => `${kind} ${text}`)
 
@@ -32,10 +32,10 @@ test.each([
 test('marks count characters, also beyond the basic plane, and belong to one cell', () => {
   const marks = [{ cell: 1, from: 2, to: 5, sources: '/total' }]
   const row = { cells: ['B8', '𠮷欠100元'], marks }
-  expect(piecesOf(row, 1)).toEqual([
+  expect(splitCellIntoSegments(row, 1)).toEqual([
     { text: '𠮷欠' },
     { text: '100', sources: '/total' },
     { text: '元' },
   ])
-  expect(piecesOf(row, 0)).toEqual([{ text: 'B8' }])
+  expect(splitCellIntoSegments(row, 0)).toEqual([{ text: 'B8' }])
 })

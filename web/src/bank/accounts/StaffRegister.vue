@@ -2,10 +2,10 @@
 import { computed, reactive, ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import EmptyState from '../../common/EmptyState.vue'
-import ListOutput from '../../common/ListOutput.vue'
+import ListExportButtons from '../../common/ListExportButtons.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { useKeys } from '../../common/keyboard'
-import { describeFilter } from '../../common/list-output'
+import { useKeyboardShortcuts } from '../../common/keyboard'
+import { joinFilterLabels } from '../../common/list-export'
 import { EXPORTED, NO_FILTER, PRINTED, UNKNOWN_UNIT, matches, type Person } from './register'
 
 /**
@@ -66,10 +66,10 @@ const move = (by: number) => {
   chosen.value = found.value[place].key
   wanted.value = pageOf(place)
 }
-useKeys({ j: () => move(1), k: () => move(-1) })
+useKeyboardShortcuts({ j: () => move(1), k: () => move(-1) })
 const conditions = computed(() => {
   const { group, role, unit, state, text } = filter
-  return describeFilter(group, role, unit, state, text.trim() && `含“${text.trim()}”`)
+  return joinFilterLabels(group, role, unit, state, text.trim() && `含“${text.trim()}”`)
 })
 </script>
 
@@ -87,7 +87,7 @@ const conditions = computed(() => {
           {{ name || '全部' }} <span class="num">{{ n }}</span>
         </button>
       </div>
-      <ListOutput
+      <ListExportButtons
         name="人员清单"
         small
         :rows="found"

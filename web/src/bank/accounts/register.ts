@@ -1,5 +1,5 @@
 import type { components } from '../../api/bank'
-import type { Column } from '../../common/list-output'
+import type { ExportColumn } from '../../common/list-export'
 
 type Schemas = components['schemas']
 type Item = Schemas['ProcessItem']
@@ -32,9 +32,9 @@ export const matches = (one: Person, { group, text, role, unit, state }: Filter)
     .toLowerCase()
     .includes(text.trim().toLowerCase())
 
-const STATE: Column<Person> = ['状态', (one) => one.state]
+const STATE: ExportColumn<Person> = ['状态', (one) => one.state]
 /** The columns whose headers match a staff import file, so that an export can be imported again. */
-const OWN: Column<Person>[] = [
+const OWN: ExportColumn<Person>[] = [
   ['工号', (one) => one.staff.number],
   ['姓名', (one) => one.title],
   ['登录名', (one) => one.key],
@@ -48,7 +48,7 @@ export const PRINTED = [...OWN, STATE]
  * The columns of the exported staff list. The first eight keep their order, because earlier
  * releases exported them so.
  */
-export const EXPORTED: Column<Person>[] = [
+export const EXPORTED: ExportColumn<Person>[] = [
   ['分组', (one) => one.group],
   ['名称', (one) => one.title],
   ['编号', (one) => one.number],

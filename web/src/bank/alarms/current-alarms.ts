@@ -1,7 +1,7 @@
 import { computed, onUnmounted, ref, shallowRef, watch, type Ref } from 'vue'
 import type { components } from '../../api/bank'
 import { CURRENT_CAPTIONS } from '../../common/client'
-import { isOutage } from '../../common/outage'
+import { isDatabaseOutageError } from '../../common/database-outage'
 import { session } from '../../common/session'
 import { menu } from '../menu'
 
@@ -20,7 +20,7 @@ let latest = 0
 const causeOf = async (answer?: Response): Promise<string> => {
   if (answer?.status === 401) return '登录已过期，请刷新页面重新登录'
   const refusal: unknown = await answer?.json().catch(() => undefined)
-  return isOutage(refusal) ? '无法连接数据库，银行进程正在自动重连' : '银行进程无响应'
+  return isDatabaseOutageError(refusal) ? '无法连接数据库，银行进程正在自动重连' : '银行进程无响应'
 }
 
 /** Reloads the alarms. The request does not extend the session. */

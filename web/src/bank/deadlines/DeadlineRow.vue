@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { citedInFull } from '../../common/citation'
+import { expandLawCitations } from '../../common/law-citation'
 import { daysBetween, longDate } from '../../common/format'
 import { session } from '../../common/session'
 import ActionButtons from '../ui/ActionButtons.vue'
@@ -60,7 +60,7 @@ const other = computed(() => {
     </div>
     <div>
       <p v-if="row.state !== 'held'">{{ row.who === 'party' ? '对方：' : '' }}{{ row.todo }}</p>
-      <p class="note">逾期后果：{{ row.loss }}。依据：{{ citedInFull(row.law) }}</p>
+      <p class="note">逾期后果：{{ row.loss }}。依据：{{ expandLawCitations(row.law) }}</p>
       <p v-if="row.at_stake" class="urgent">
         如本案撤诉或被驳回起诉，{{ row.at_stake }}项权利的期限已届满。
       </p>

@@ -2,9 +2,9 @@
 import { computed, nextTick, ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import EmptyState from '../../common/EmptyState.vue'
-import { unwrap } from '../../common/client'
+import { getDataOrThrow } from '../../common/client'
 import { daysBetween, longDate } from '../../common/format'
-import { useLoad } from '../../common/load'
+import { useLoad } from '../../common/use-load'
 import { session } from '../../common/session'
 import { bank } from '../client'
 import ActionButtons from '../ui/ActionButtons.vue'
@@ -25,7 +25,9 @@ const props = defineProps<{ loan: string; suit?: string; hasCard?: boolean; seen
 const emit = defineEmits<{ changed: [] }>()
 const route = useRoute()
 const { data, error, reload } = useLoad(() =>
-  unwrap(bank.GET('/api/suits/{id}/days', { params: { path: { id: props.suit || props.loan } } })),
+  getDataOrThrow(
+    bank.GET('/api/suits/{id}/days', { params: { path: { id: props.suit || props.loan } } }),
+  ),
 )
 watch(() => props.seen, reload)
 

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import EmptyState from '../../common/EmptyState.vue'
-import { unwrap } from '../../common/client'
-import { useLoad } from '../../common/load'
+import { getDataOrThrow } from '../../common/client'
+import { useLoad } from '../../common/use-load'
 import { bank } from '../client'
 import ActionButtons from '../ui/ActionButtons.vue'
 import { keyOfRow } from './types'
@@ -10,7 +10,7 @@ import { keyOfRow } from './types'
 /** Lists the bank's deadlines after a suit has ended without a judgment, one sentence each. */
 const props = defineProps<{ reference: string }>()
 const { data, error } = useLoad(() =>
-  unwrap(bank.GET('/api/suits/{id}/days', { params: { path: { id: props.reference } } })),
+  getDataOrThrow(bank.GET('/api/suits/{id}/days', { params: { path: { id: props.reference } } })),
 )
 const rows = computed(() => data.value?.rows.filter((row) => row.who === 'bank') ?? [])
 const again = computed(() => [{ key: 'again', name: '重新起诉', to: `/suits/${props.reference}` }])

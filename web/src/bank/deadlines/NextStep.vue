@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { citedInFull } from '../../common/citation'
+import { expandLawCitations } from '../../common/law-citation'
 import { daysBetween, longDate } from '../../common/format'
 import { session } from '../../common/session'
 import ActionButtons from '../ui/ActionButtons.vue'
@@ -31,7 +31,7 @@ const isNear = computed(
       </div>
       <p class="soft">{{ next.says }}</p>
       <p v-if="row && isNear" class="note">
-        逾期后果：{{ row.loss }}。依据：{{ citedInFull(row.law) }}
+        逾期后果：{{ row.loss }}。依据：{{ expandLawCitations(row.law) }}
       </p>
       <p v-if="row?.at_stake" class="urgent">
         如本案撤诉或被驳回起诉，{{ row.at_stake }}项权利的期限已届满。

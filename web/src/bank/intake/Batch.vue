@@ -2,9 +2,9 @@
 import { computed, onUnmounted, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import EmptyState from '../../common/EmptyState.vue'
-import { unwrap } from '../../common/client'
-import { useLoad } from '../../common/load'
-import { may } from '../../common/session'
+import { getDataOrThrow } from '../../common/client'
+import { useLoad } from '../../common/use-load'
+import { hasPermission } from '../../common/session'
 import { bank } from '../client'
 import FileInterpretation from './FileInterpretation.vue'
 import RejectedRows from './RejectedRows.vue'
@@ -19,7 +19,7 @@ const router = useRouter()
 const id = computed(() => Number(route.params.id))
 const params = () => ({ path: { id: id.value } })
 const { data, error, isLoading, reload } = useLoad(() =>
-  unwrap(bank.GET('/api/intake/batches/{id}', { params: params() })),
+  getDataOrThrow(bank.GET('/api/intake/batches/{id}', { params: params() })),
 )
 watch(id, () => {
   data.value = undefined
@@ -47,7 +47,7 @@ const why = ref('')
 const download = async () => {
   const call = bank.GET('/api/intake/batches/{id}/file', { params: params(), parseAs: 'blob' })
   try {
-    const file = await unwrap(call)
+    const file = await getDataOrThrow(call)
     const named = (await call).response.headers.get('Content-Disposition') ?? ''
     const link = document.createElement('a')
     link.href = URL.createObjectURL(file as unknown as Blob)
@@ -87,7 +87,7 @@ const sendCorrected = async () => {
           <RouterLink v-if="data.mends" :to="`/intake/${data.mends}`">修改自上一批次</RouterLink>
         </p>
       </div>
-      <div v-if="isKept && may('evidence.rows')" class="acts no-print">
+      <div v-if="isKept && hasPermission('evidence.rows')" class="acts no-print">
         <el-button @click="download">下载这 {{ count(data.kept ?? 0) }} 行</el-button>
         <input ref="input" type="file" multiple hidden data-test="mended" @change="sendCorrected" />
         <el-button type="primary" :loading="isSending()" @click="input?.click()">
@@ -112,7 +112,7 @@ const sendCorrected = async () => {
       <p v-else-if="data.state === 'broken_off'" class="soft">
         请重新提交同一文件：已接收的行将自动识别，不会重复。
       </p>
-      <p v-else-if="isKept && !may('evidence.rows')" class="soft">
+      <p v-else-if="isKept && !hasPermission('evidence.rows')" class="soft">
         未接收的行含有客户信息，请由经办人或复核人在本页查看。
       </p>
       <RejectedRows v-else-if="isKept" :key="data.id" :batch="data" />
@@ -124,7 +124,7 @@ const sendCorrected = async () => {
         />
       </section>
       <RejectedRows
-        v-if="(data.noticed ?? 0) > 0 && may('evidence.rows')"
+        v-if="(data.noticed ?? 0) > 0 && hasPermission('evidence.rows')"
         :key="`noticed ${data.id}`"
         :batch="data"
         noticed

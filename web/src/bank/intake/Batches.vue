@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import ListOutput from '../../common/ListOutput.vue'
-import { fetchPages, type Column } from '../../common/list-output'
-import { unwrap } from '../../common/client'
+import ListExportButtons from '../../common/ListExportButtons.vue'
+import { fetchAllPages, type ExportColumn } from '../../common/list-export'
+import { getDataOrThrow } from '../../common/client'
 import { bank } from '../client'
 import { count, formatTime, sender, stateOf, type Batch } from './labels'
 
@@ -11,7 +11,7 @@ const props = defineProps<{ batches: Batch[] }>()
 const mended = computed(() => new Set(props.batches.map((b) => b.mends)))
 
 type BatchWithOutcome = Batch & { result: string }
-const COLUMNS: Column<BatchWithOutcome>[] = [
+const COLUMNS: ExportColumn<BatchWithOutcome>[] = [
   ['文件', (batch) => batch.name],
   ['结果', (batch) => batch.result],
   ['内容', (batch) => batch.kind],
@@ -22,9 +22,9 @@ const COLUMNS: Column<BatchWithOutcome>[] = [
   ['重复', (batch) => batch.repeated, 'number'],
 ]
 const fetchAll = async (): Promise<BatchWithOutcome[]> => {
-  const all = await fetchPages<Batch>(async (last) => {
+  const all = await fetchAllPages<Batch>(async (last) => {
     const params = { query: { before: last?.id } }
-    return (await unwrap(bank.GET('/api/intake/batches', { params }))).batches
+    return (await getDataOrThrow(bank.GET('/api/intake/batches', { params }))).batches
   })
   const corrected = new Set(all.map((b) => b.mends))
   return all.map((b) => ({ ...b, result: stateOf(b, corrected.has(b.id)).word }))
@@ -65,7 +65,7 @@ const fetchAll = async (): Promise<BatchWithOutcome[]> => {
         </tr>
       </tbody>
     </table>
-    <ListOutput name="提交记录" :rows="fetchAll" :columns="COLUMNS" class="in-panel" small />
+    <ListExportButtons name="提交记录" :rows="fetchAll" :columns="COLUMNS" class="in-panel" small />
   </div>
 </template>
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
-import { unwrap } from '../../common/client'
+import { getDataOrThrow } from '../../common/client'
 import { bank } from '../client'
 import type { EntryForm, UnmatchedRecord } from './correction-forms'
 
@@ -32,7 +32,7 @@ const enter = async () => {
   const body = { key, kind: what.kind, fields, about: about.value!.id }
   isBusy.value = true
   try {
-    const { id, notices } = await unwrap(bank.POST('/api/intake/records', { body }))
+    const { id, notices } = await getDataOrThrow(bank.POST('/api/intake/records', { body }))
     dialog.value?.close()
     emit('done', `已登记，证据编号 ${id}。${notices && `请核对：${notices}`}`)
   } catch (refusal) {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { components } from '../../api/bank'
-import { yuan } from '../../common/format'
+import { formatYuan } from '../../common/format'
 
 /** Shows how the file was interpreted (sheet, header row, units, totals), for the user to check. */
 const props = defineProps<{ reading: components['schemas']['BatchReading'] }>()
@@ -33,7 +33,7 @@ const units = computed(() => [...new Set(props.reading.sums.map((s) => s.unit ??
       </div>
       <div v-for="s in reading.sums" :key="s.column">
         <dt>{{ s.column }}合计（元）</dt>
-        <dd class="num">{{ yuan(s.sum) }}</dd>
+        <dd class="num">{{ formatYuan(s.sum) }}</dd>
       </div>
     </dl>
   </section>

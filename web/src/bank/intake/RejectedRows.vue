@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
 import EmptyState from '../../common/EmptyState.vue'
-import { unwrap } from '../../common/client'
+import { getDataOrThrow } from '../../common/client'
 import { longDate } from '../../common/format'
-import { describeFilter, type Column } from '../../common/list-output'
-import ListOutput from '../../common/ListOutput.vue'
-import { useLoad } from '../../common/load'
+import { joinFilterLabels, type ExportColumn } from '../../common/list-export'
+import ListExportButtons from '../../common/ListExportButtons.vue'
+import { useLoad } from '../../common/use-load'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { bank } from '../client'
 import { count, unrecordedCount, partsOf, type BatchDetail } from './labels'
@@ -23,8 +23,8 @@ const FEW = 8
 const ask = (from: number) => {
   const params = { path: { id: props.batch.id }, query: { from } }
   return props.noticed
-    ? unwrap(bank.GET('/api/intake/batches/{id}/noticed', { params }))
-    : unwrap(bank.GET('/api/intake/batches/{id}/rows', { params }))
+    ? getDataOrThrow(bank.GET('/api/intake/batches/{id}/noticed', { params }))
+    : getDataOrThrow(bank.GET('/api/intake/batches/{id}/rows', { params }))
 }
 const { data, error, reload } = useLoad(() => ask(0))
 const further = shallowRef<NonNullable<typeof data.value>['rows']>([])
@@ -46,7 +46,7 @@ const isAmount = (at: number) => rows.value.some((r) => /^-?[\d,]+\.\d+$/.test(r
 const rest = computed(() => kept.value - rows.value.length)
 
 type RowError = { line: number; column?: string | null; what: string; fix: string }
-const FINDING_COLUMNS: Column<RowError>[] = [
+const FINDING_COLUMNS: ExportColumn<RowError>[] = [
   ['行', (one) => one.line, 'number'],
   ['列', (one) => one.column],
   ['问题', (one) => one.what],
@@ -128,13 +128,13 @@ const fetchRowErrors = async (): Promise<RowError[]> => {
         这些行加密保存，{{ longDate(batch.kept_until) }}删除。
       </template>
     </p>
-    <ListOutput
+    <ListExportButtons
       v-if="rows.length"
       :name="noticed ? '待核对的行' : '未接收的行'"
       :rows="fetchRowErrors"
       :columns="FINDING_COLUMNS"
       :filter="
-        describeFilter(
+        joinFilterLabels(
           batch.name,
           !noticed && kept < unrecordedCount(batch) && `仅保留前 ${kept} 行`,
         )

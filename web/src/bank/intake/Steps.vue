@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { yuan } from '../../common/format'
+import { formatYuan } from '../../common/format'
 import StatusBadge, { type Tone } from '../../common/StatusBadge.vue'
 import { count, isUnderWay, unrecordedCount, type BatchDetail } from './labels'
 
@@ -65,7 +65,7 @@ const control = computed((): { tone: Tone; word: string } => {
       <li v-if="batch.control" class="control">
         <span class="soft">控制总数</span>
         <b class="num">{{
-          batch.control.sum ? yuan(batch.control.sum) : `${count(batch.control.rows)} 行`
+          batch.control.sum ? formatYuan(batch.control.sum) : `${count(batch.control.rows)} 行`
         }}</b>
         <StatusBadge :tone="control.tone" plain>{{ control.word }}</StatusBadge>
       </li>

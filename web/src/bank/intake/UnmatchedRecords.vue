@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
 import EmptyState from '../../common/EmptyState.vue'
-import { unwrap } from '../../common/client'
-import type { Column } from '../../common/list-output'
-import ListOutput from '../../common/ListOutput.vue'
-import { useLoad } from '../../common/load'
+import { getDataOrThrow } from '../../common/client'
+import type { ExportColumn } from '../../common/list-export'
+import ListExportButtons from '../../common/ListExportButtons.vue'
+import { useLoad } from '../../common/use-load'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { bank } from '../client'
 import { mendForm, noteForm, type EntryForm, type UnmatchedRecord } from './correction-forms'
@@ -18,7 +18,9 @@ import { count, formatTime } from './labels'
  */
 const props = defineProps<{ batch?: number }>()
 const ask = (after?: number) =>
-  unwrap(bank.GET('/api/intake/strays', { params: { query: { after, batch: props.batch } } }))
+  getDataOrThrow(
+    bank.GET('/api/intake/strays', { params: { query: { after, batch: props.batch } } }),
+  )
 const { data, error, reload } = useLoad(ask)
 const further = shallowRef<NonNullable<typeof data.value>[]>([])
 const pages = computed(() => (data.value ? [data.value, ...further.value] : []))
@@ -46,7 +48,7 @@ const showDone = (words: string) => {
   mended.value.push(inHand)
 }
 
-const COLUMNS: Column<UnmatchedRecord>[] = [
+const COLUMNS: ExportColumn<UnmatchedRecord>[] = [
   ['记录', (s) => s.kind],
   ['合同号', (s) => s.contract_no],
   ['借据号', (s) => s.note_no],
@@ -120,7 +122,7 @@ const fetchAll = async () => {
     <p v-if="next" class="foot">
       <el-button link type="primary" @click="showMore">查看更多</el-button>
     </p>
-    <ListOutput
+    <ListExportButtons
       v-if="rows.length"
       name="未匹配记录"
       :rows="fetchAll"

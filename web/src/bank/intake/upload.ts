@@ -1,8 +1,8 @@
 import { reactive } from 'vue'
 import type { components } from '../../api/bank'
-import { Refusal, refusalOf, unwrap } from '../../common/client'
-import { waitOutOutage } from '../../common/outage'
-import { askToSignIn, session, signedOut } from '../../common/session'
+import { ApiError, toApiError, getDataOrThrow } from '../../common/client'
+import { waitIfDatabaseOutage } from '../../common/database-outage'
+import { askToSignIn, session, signInRequirements } from '../../common/session'
 import { bank } from '../client'
 import { findFault, incompleteFilesMessage, nameOf, classifyFiles, type ChosenFiles } from './files'
 
@@ -37,7 +37,7 @@ const post = (url: string, file: File): Promise<XMLHttpRequest> =>
   new Promise((done, failed) => {
     const before = sending.sent
     const offline = () =>
-      failed(new Refusal(0, 'offline', '上传中断，未接收任何数据。请重新选择文件。'))
+      failed(new ApiError(0, 'offline', '上传中断，未接收任何数据。请重新选择文件。'))
     const r = (request = new XMLHttpRequest())
     r.open('POST', url)
     r.responseType = 'json' // a gateway's error page gives null
@@ -54,17 +54,17 @@ const sendFile = async (file: File, query: Record<string, string>): Promise<void
   const before = sending.sent
   sending.name = nameOf(file)
   for (;;) {
-    if (isStopped) throw new Refusal(0, 'stopped', '已停止上传，未接收任何数据。')
+    if (isStopped) throw new ApiError(0, 'stopped', '已停止上传，未接收任何数据。')
     const answer = await post(`/api/intake/files?${new URLSearchParams(query)}`, file)
     sending.sent = before + (answer.status === 200 ? file.size : 0)
     if (answer.status === 200) return
     if (answer.status === 401) {
-      signedOut.value = answer.response ?? {}
+      signInRequirements.value = answer.response ?? {}
       await askToSignIn()
       continue
     }
-    if (await waitOutOutage(answer.response)) continue
-    throw refusalOf(answer.status, answer.response, '上传失败，请稍后重试。')
+    if (await waitIfDatabaseOutage(answer.response)) continue
+    throw toApiError(answer.status, answer.response, '上传失败，请稍后重试。')
   }
 }
 
@@ -85,14 +85,14 @@ const confirmInterpretation = async (
   batches: { number: number; name: string }[],
 ) => {
   const body = { upload, batches }
-  const { readings } = await unwrap(bank.POST('/api/intake/readings', { body }))
+  const { readings } = await getDataOrThrow(bank.POST('/api/intake/readings', { body }))
   sending.looks = readings.flatMap((look, i) =>
     look && isInterpreted(look) ? [{ name: batches[i]?.name ?? '', look }] : [],
   )
   if (sending.looks.length === 0) return
   const isMeant = await new Promise<boolean>((done) => (answer = done))
   if (!isMeant)
-    throw new Refusal(0, 'stopped', '已取消登记，未接收任何数据。请修改文件后重新提交。')
+    throw new ApiError(0, 'stopped', '已取消登记，未接收任何数据。请修改文件后重新提交。')
 }
 
 /**
@@ -100,10 +100,10 @@ const confirmInterpretation = async (
  * Asks the user for any kind that the server cannot recognise.
  */
 const askFileKinds = async (names: string[]) => {
-  const { files } = await unwrap(bank.POST('/api/intake/names', { body: { names } }))
+  const { files } = await getDataOrThrow(bank.POST('/api/intake/names', { body: { names } }))
   sending.unknown = names.filter((_, i) => !files[i]?.name).map((name) => ({ name, begins: '' }))
   if (sending.unknown.length > 0 && !(await new Promise<boolean>((done) => (answer = done))))
-    throw new Refusal(0, 'stopped', '已取消登记，未接收任何数据。')
+    throw new ApiError(0, 'stopped', '已取消登记，未接收任何数据。')
   const told = sending.unknown.splice(0).map(({ name, begins }) => `${begins}_${name}`)
   return files.map((file) => ({ ...file, name: file.name ?? told.shift() ?? '' }))
 }
@@ -111,7 +111,7 @@ const askFileKinds = async (names: string[]) => {
 const sendAll = async ({ batches, originals }: ChosenFiles, mends?: number): Promise<number[]> => {
   const own = batches.map(({ file }) => nameOf(file))
   const known = mends ? own.map((name) => ({ name })) : await askFileKinds(own)
-  const { upload } = await unwrap(bank.POST('/api/intake/uploads'))
+  const { upload } = await getDataOrThrow(bank.POST('/api/intake/uploads'))
   for (const [i, { file, control }] of batches.entries()) {
     const number = `${i + 1}`
     await sendFile(file, { upload, part: 'rows', number })
@@ -122,7 +122,7 @@ const sendAll = async ({ batches, originals }: ChosenFiles, mends?: number): Pro
   const names = known.map((file, i) => ({ ...file, number: i + 1 }))
   if (!mends) await confirmInterpretation(upload, names)
   const body = { upload, batches: names, ...(mends ? { mends } : {}) }
-  return (await unwrap(bank.POST('/api/intake/batches', { body }))).batches
+  return (await getDataOrThrow(bank.POST('/api/intake/batches', { body }))).batches
 }
 
 const preventUnload = (event: BeforeUnloadEvent) => event.preventDefault()

@@ -3,8 +3,8 @@ import { computed, ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import EmptyState from '../../common/EmptyState.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { unwrap } from '../../common/client'
-import { useLoad } from '../../common/load'
+import { getDataOrThrow } from '../../common/client'
+import { useLoad } from '../../common/use-load'
 import { bank } from '../client'
 import ActionButtons from '../ui/ActionButtons.vue'
 import DeadlineBadge from '../ui/DeadlineBadge.vue'
@@ -24,7 +24,7 @@ const props = defineProps<{ reference: string; seen?: unknown }>()
 const emit = defineEmits<{ changed: [] }>()
 defineSlots<{ stage?: (scope: { stage: Stage['key'] }) => unknown }>()
 const { data, error, reload } = useLoad(() =>
-  unwrap(bank.GET('/api/suits/{id}/judged', { params: { path: { id: props.reference } } })),
+  getDataOrThrow(bank.GET('/api/suits/{id}/judged', { params: { path: { id: props.reference } } })),
 )
 watch(() => [props.reference, props.seen], reload)
 const scans = computed(() => `/api/suits/${props.reference}/evidence`)

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { onMounted, ref, watch } from 'vue'
-import { factsUrl, pageUrl, type FileFacts } from '../../common/file-view'
+import { fileMetadataUrl, pageImageUrl, type FileMetadata } from '../../common/file-view-urls'
 
 /**
  * Shows the court's decision beside the form, one PDF page at a time. The viewer opens at page
@@ -15,8 +15,8 @@ const hasFailed = ref(false)
 watch(page, () => (hasFailed.value = false))
 watch(hasFailed, () => emit('shown'))
 onMounted(async () => {
-  const facts = await fetch(factsUrl(props.url, '裁判文书'))
-    .then((answer) => answer.json() as Promise<Partial<FileFacts>>)
+  const facts = await fetch(fileMetadataUrl(props.url, '裁判文书'))
+    .then((answer) => answer.json() as Promise<Partial<FileMetadata>>)
     .catch(() => undefined)
   page.value = props.start ?? facts?.pages ?? 1
   pages.value = facts?.pages
@@ -34,7 +34,7 @@ onMounted(async () => {
     <p v-if="hasFailed" class="soft">文书无法在页面中显示，请下载后核对。</p>
     <img
       v-else-if="pages"
-      :src="pageUrl(url, page)"
+      :src="pageImageUrl(url, page)"
       :alt="`裁判文书第 ${page} 页`"
       @load="emit('shown')"
       @error="hasFailed = true"

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { yuan } from '../../common/format'
+import { formatYuan } from '../../common/format'
 import ActionButtons from '../ui/ActionButtons.vue'
 import { day } from '../ui/day'
 import type { RunAction, Stage } from './types'
@@ -16,7 +16,7 @@ defineProps<{ items: Stage['items']; scans: string; run: RunAction }>()
       :class="{ same: item.is_counted_above }"
     >
       <time v-if="item.on" class="num soft" :datetime="item.on">{{ day(item.on) }}</time>
-      <b v-if="item.amount" class="num">{{ yuan(item.amount) }} 元</b>
+      <b v-if="item.amount" class="num">{{ formatYuan(item.amount) }} 元</b>
       <span class="words">{{ item.says }}</span>
       <a v-if="item.scan" :href="`${scans}/${item.scan}`" target="_blank" rel="noopener">扫描件</a>
       <ActionButtons v-if="item.acts.length" :acts="item.acts" quiet :run="run" />

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { yuan } from '../../common/format'
+import { formatYuan } from '../../common/format'
 import type { Stage } from './types'
 
 /** A table of the claimed and awarded amounts side by side, or of the amounts owed today. */
@@ -18,9 +18,9 @@ defineProps<{ stage: Stage }>()
     <tbody>
       <tr v-for="row in stage.sums" :key="row.what">
         <th scope="row">{{ row.what }}</th>
-        <td class="right num">{{ yuan(row.asked) }}</td>
+        <td class="right num">{{ formatYuan(row.asked) }}</td>
         <td class="right num" :class="{ less: row.is_less }">
-          {{ row.given ? yuan(row.given) : '待登记'
+          {{ row.given ? formatYuan(row.given) : '待登记'
           }}<span v-if="row.is_less" class="sr">，少于请求</span>
         </td>
       </tr>
@@ -39,7 +39,7 @@ defineProps<{ stage: Stage }>()
     <tbody>
       <tr v-for="row in stage.owed" :key="row.code" :class="{ total: row.code === 'total' }">
         <th scope="row">{{ row.what }}</th>
-        <td class="right num">{{ yuan(row.owed) }}</td>
+        <td class="right num">{{ formatYuan(row.owed) }}</td>
       </tr>
     </tbody>
   </table>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, watch } from 'vue'
 import EmptyState from '../../common/EmptyState.vue'
-import { unwrap } from '../../common/client'
-import { useLoad } from '../../common/load'
+import { getDataOrThrow } from '../../common/client'
+import { useLoad } from '../../common/use-load'
 import { bank } from '../client'
 import ActionButtons from '../ui/ActionButtons.vue'
 import ManualEdit from '../ui/ManualEdit.vue'
@@ -15,7 +15,7 @@ const props = defineProps<{ loan: string; record: string; field?: string }>()
 const emit = defineEmits<{ corrected: [] }>()
 const params = { path: { id: props.loan, record: props.record } }
 const { data, error, reload } = useLoad(() =>
-  unwrap(bank.GET('/api/loans/{id}/records/{record}', { params })),
+  getDataOrThrow(bank.GET('/api/loans/{id}/records/{record}', { params })),
 )
 const empty = computed(() => data.value?.fields.filter((one) => !one.text).length ?? 0)
 const showsEmpty = ref(false)

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { longDate, yuan } from '../../common/format'
+import { longDate, formatYuan } from '../../common/format'
 import type { AmountOwed } from './amount-owed'
 
 /** Shows the amount owed today. `booked` is the principal in the bank's books, if also shown. */
@@ -10,13 +10,13 @@ defineProps<{ owed: AmountOwed; booked?: string }>()
   <section class="panel owed" aria-label="当前欠款">
     <p v-if="owed.total">
       <span class="soft">{{ longDate(owed.on) }}欠款</span>&ensp;<b class="num"
-        >{{ yuan(owed.total) }} 元</b
+        >{{ formatYuan(owed.total) }} 元</b
       >
     </p>
     <dl v-if="owed.parts?.length">
       <div v-for="part in owed.parts" :key="part.name">
         <dt class="soft">{{ part.name }}</dt>
-        <dd class="num">{{ yuan(part.amount) }}</dd>
+        <dd class="num">{{ formatYuan(part.amount) }}</dd>
       </div>
     </dl>
     <p class="note says">

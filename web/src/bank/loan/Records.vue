@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, nextTick, onMounted, reactive, ref } from 'vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { saveResponse } from '../../common/client'
-import ListOutput from '../../common/ListOutput.vue'
-import type { Column } from '../../common/list-output'
+import { downloadResponseAsFile } from '../../common/client'
+import ListExportButtons from '../../common/ListExportButtons.vue'
+import type { ExportColumn } from '../../common/list-export'
 import { day } from '../ui/day'
 import Fields from './Fields.vue'
 import { linesOf, type RecordTableRow, type LoanRecord } from './lines'
@@ -48,7 +48,7 @@ const save = async (how: string, name: string) => {
   refusal.value = ''
   try {
     const url = `/api/loans/${props.loan.id}/${how}`
-    await saveResponse(url, { records }, `${props.loan.contract_no}-${name}`)
+    await downloadResponseAsFile(url, { records }, `${props.loan.contract_no}-${name}`)
   } catch (refused) {
     refusal.value = (refused as Error).message
   }
@@ -56,7 +56,7 @@ const save = async (how: string, name: string) => {
 }
 
 const unfolded = computed(() => lines.value.flatMap((line) => line.members ?? [line]))
-const COLUMNS: Column<RecordTableRow>[] = [
+const COLUMNS: ExportColumn<RecordTableRow>[] = [
   ['日期', (line) => line.at, 'date'],
   ['事项', (line) => line.what],
   ['内容', (line) => line.says],
@@ -144,7 +144,7 @@ const COLUMNS: Column<RecordTableRow>[] = [
         </tr>
       </tbody>
     </table>
-    <ListOutput
+    <ListExportButtons
       name="存证记录"
       :rows="unfolded"
       :columns="COLUMNS"

@@ -1,13 +1,13 @@
 import type { components } from '../../api/bank'
 import type { Tone } from '../../common/StatusBadge.vue'
-import { yuan } from '../../common/format'
+import { formatYuan } from '../../common/format'
 
 export type AmountOwed = components['schemas']['Owed']
 type Loan = components['schemas']['AnyLoan']
 
 /** The debt for a table cell: the amount, or a short reason why there is none. */
 export const owedCell = (owed: AmountOwed): string => {
-  if (owed.total) return yuan(owed.total)
+  if (owed.total) return formatYuan(owed.total)
   return owed.is_sold ? '已转让' : '待核定'
 }
 
@@ -36,5 +36,5 @@ export const loanState = (loan: Loan): { word: string; tone: Tone } => {
 /** The principal for a table cell: the booked amount, or after a judgment the unpaid part. */
 export const principalOf = (loan: Loan): string => {
   const principal = isOwedUnderContract(loan) ? loan.left : loan.owed?.principal
-  return principal ? yuan(principal) : ''
+  return principal ? formatYuan(principal) : ''
 }

@@ -1,5 +1,5 @@
 import type { components } from '../../api/bank'
-import { yuan } from '../../common/format'
+import { formatYuan } from '../../common/format'
 
 export type LoanRecord = components['schemas']['LoanRecord']
 /** A row of the loan's table: one record, or a group of all the records of a frequent kind. */
@@ -54,7 +54,8 @@ export const linesOf = (
     if (all.find((one) => one.kind === kind) !== record) return []
     const members = all.filter((one) => one.kind === kind).map(lineOf)
     const isRepaid = kind === 'loan.repayment'
-    const sums = repaid && `本金 ${yuan(repaid.principal)} 元，利息 ${yuan(repaid.interest)} 元`
+    const sums =
+      repaid && `本金 ${formatYuan(repaid.principal)} 元，利息 ${formatYuan(repaid.interest)} 元`
     const says = (isRepaid && sums) || ''
     const tick = kind === statementKind ? 'repayments' : ''
     const what = name(members.length)

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { yuan } from '../../common/format'
+import { formatYuan } from '../../common/format'
 import ActionButtons from '../ui/ActionButtons.vue'
 import EventHistory from '../ui/EventHistory.vue'
 import { day } from '../ui/day'
@@ -70,7 +70,9 @@ const fromCourt = computed(() => {
     </p>
     <p v-for="defect in motion.defects" :key="defect" class="urgent">{{ defect }}</p>
     <p v-if="motion.fee_sent">本项费用{{ motion.fee_sent }}。请勿重复付款。</p>
-    <p v-else-if="motion.fee" class="soon">法院尚未收到本项费用 {{ yuan(motion.fee) }} 元。</p>
+    <p v-else-if="motion.fee" class="soon">
+      法院尚未收到本项费用 {{ formatYuan(motion.fee) }} 元。
+    </p>
     <p v-if="motion.is_for_counter" class="soft">
       本申请不支持在线提交：批准后请打印盖章，提交至法院窗口，再登记收件凭证。
     </p>

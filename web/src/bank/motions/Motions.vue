@@ -2,9 +2,9 @@
 import { computed, nextTick, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import EmptyState from '../../common/EmptyState.vue'
-import { sentTimes } from '../../common/pending-actions'
-import { unwrap } from '../../common/client'
-import { useLoad } from '../../common/load'
+import { sendAttemptCount } from '../../common/pending-actions'
+import { getDataOrThrow } from '../../common/client'
+import { useLoad } from '../../common/use-load'
 import { bank } from '../client'
 import ActionButtons from '../ui/ActionButtons.vue'
 import { sendAction } from '../ui/send-action'
@@ -22,20 +22,22 @@ const emit = defineEmits<{ changed: [] }>()
 const route = useRoute()
 const router = useRouter()
 
-const { data, error, reload, follow } = useLoad(() =>
-  unwrap(bank.GET('/api/suits/{id}/motions', { params: { path: { id: props.reference } } })),
+const { data, error, reload, startPolling } = useLoad(() =>
+  getDataOrThrow(
+    bank.GET('/api/suits/{id}/motions', { params: { path: { id: props.reference } } }),
+  ),
 )
 const motions = computed(() => data.value?.motions ?? [])
 const offers = computed(() => data.value?.offers ?? [])
 const COURT_S = 30
-follow(
+startPolling(
   FOLLOW_S,
   () =>
     motions.value.some((motion) => motion.state === 'sending') ||
     !!data.value?.piles.some((pile) => !pile.is_done),
 )
-follow(COURT_S)
-watch([() => props.reference, () => props.seen, sentTimes], reload)
+startPolling(COURT_S)
+watch([() => props.reference, () => props.seen, sendAttemptCount], reload)
 const states = computed(() => data.value && motions.value.map((m) => m.state + m.version).join())
 watch(states, (_, before) => before !== undefined && emit('changed'))
 

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, watch } from 'vue'
 import EmptyState from '../../common/EmptyState.vue'
-import ListOutput from '../../common/ListOutput.vue'
-import { sentTimes } from '../../common/pending-actions'
-import { unwrap } from '../../common/client'
-import type { Column } from '../../common/list-output'
-import { useLoad } from '../../common/load'
+import ListExportButtons from '../../common/ListExportButtons.vue'
+import { sendAttemptCount } from '../../common/pending-actions'
+import { getDataOrThrow } from '../../common/client'
+import type { ExportColumn } from '../../common/list-export'
+import { useLoad } from '../../common/use-load'
 import { bank } from '../client'
 import ScanBatches from '../seals/ScanBatches.vue'
 import MotionCard from './MotionCard.vue'
@@ -13,15 +13,15 @@ import { FOLLOW_S, type Motion } from './motions'
 
 /** Lists the approved motions of all suits that still have to be sealed or submitted. */
 const ask = (rows?: 'all') =>
-  unwrap(bank.GET('/api/motions', { params: { query: { state: 'approved', rows } } }))
-const { data, error, reload, follow } = useLoad(() => ask())
+  getDataOrThrow(bank.GET('/api/motions', { params: { query: { state: 'approved', rows } } }))
+const { data, error, reload, startPolling } = useLoad(() => ask())
 const motions = computed(() => data.value?.motions ?? [])
 const count = defineModel<number>('count')
 watch(motions, (list) => (count.value = list.length))
-watch(sentTimes, reload)
-follow(FOLLOW_S, () => !!data.value?.piles.some((pile) => !pile.is_done))
+watch(sendAttemptCount, reload)
+startPolling(FOLLOW_S, () => !!data.value?.piles.some((pile) => !pile.is_done))
 
-const COLUMNS: Column<Motion>[] = [
+const COLUMNS: ExportColumn<Motion>[] = [
   ['被告', (motion) => motion.borrower],
   ['申请', (motion) => motion.title],
   ['编号', (motion) => motion.reference],
@@ -49,7 +49,13 @@ const fetchAll = async () => (await ask('all')).motions
       named
       @done="reload"
     />
-    <ListOutput name="待盖章的申请" :rows="fetchAll" :columns="COLUMNS" class="in-panel" small />
+    <ListExportButtons
+      name="待盖章的申请"
+      :rows="fetchAll"
+      :columns="COLUMNS"
+      class="in-panel"
+      small
+    />
   </section>
 </template>
 

@@ -1,5 +1,5 @@
 import type { Tone } from '../../common/StatusBadge.vue'
-import { queueAction, isPending } from '../../common/pending-actions'
+import { queueAction, hasPendingAction } from '../../common/pending-actions'
 import { sendAction } from '../ui/send-action'
 import type { Action, Files, Values } from '../ui/types'
 import type { Schemas } from '../today'
@@ -42,7 +42,7 @@ export const reviewPageOf = (motion: Motion): string => `/review?motion=${motion
 const suitPageOf = (motion: Motion): string =>
   `/suits/${motion.suit}?view=course#${motion.reference}`
 export const isDecided = (motion: Motion): boolean =>
-  isPending(reviewPageOf(motion)) || isPending(suitPageOf(motion))
+  hasPendingAction(reviewPageOf(motion)) || hasPendingAction(suitPageOf(motion))
 
 /**
  * Performs an action on a motion, or throws its refusal. A delayed action is validated here, so

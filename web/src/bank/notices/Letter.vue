@@ -2,9 +2,9 @@
 import { computed, ref } from 'vue'
 import EmptyState from '../../common/EmptyState.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { unwrap } from '../../common/client'
-import { useLoad } from '../../common/load'
-import { may } from '../../common/session'
+import { getDataOrThrow } from '../../common/client'
+import { useLoad } from '../../common/use-load'
+import { hasPermission } from '../../common/session'
 import { bank } from '../client'
 import ActionButtons from '../ui/ActionButtons.vue'
 import DeadlineBadge from '../ui/DeadlineBadge.vue'
@@ -21,12 +21,12 @@ const props = defineProps<{ number: string }>()
 /** `number` is the letter to show after the change. */
 const emit = defineEmits<{ changed: [number: string, said: string] }>()
 const { data, error, reload } = useLoad(() =>
-  unwrap(bank.GET('/api/notices/{id}', { params: { path: { id: props.number } } })),
+  getDataOrThrow(bank.GET('/api/notices/{id}', { params: { path: { id: props.number } } })),
 )
 
 const acts = computed((): Action[] => {
   const own = data.value?.acts ?? []
-  if (!may('notice.write')) return own
+  if (!hasPermission('notice.write')) return own
   const print = { key: 'print', name: '打印' }
   return data.value?.state === 'written' ? [print, ...own] : [...own, print]
 })

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { may } from '../../common/session'
+import { hasPermission } from '../../common/session'
 import ActionButtons from '../ui/ActionButtons.vue'
 import { writingActions } from './letters'
 
@@ -20,5 +20,5 @@ const focusFirst = () => (kinds.value?.$el as HTMLElement).querySelector('a')?.f
     :acts="writingActions(loans)"
     @vue:mounted="focusFirst"
   />
-  <el-button v-else-if="may('notice.write')" @click="isOpen = true">起草通知</el-button>
+  <el-button v-else-if="hasPermission('notice.write')" @click="isOpen = true">起草通知</el-button>
 </template>

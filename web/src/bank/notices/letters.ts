@@ -1,5 +1,5 @@
 import type { components } from '../../api/bank'
-import { saveResponse } from '../../common/client'
+import { downloadResponseAsFile } from '../../common/client'
 import { daysBetween } from '../../common/format'
 import { session } from '../../common/session'
 import { day } from '../ui/day'
@@ -28,7 +28,7 @@ export const writingActions = (loans: string[]): Action[] =>
   }))
 
 export const printLetters = (rows: Row[]): Promise<void> =>
-  saveResponse(
+  downloadResponseAsFile(
     '/api/notices/print',
     { numbers: rows.map((row) => row.number) },
     rows.length === 1 ? `${rows[0]!.number}.pdf` : `通知-${session.value!.today}.pdf`,

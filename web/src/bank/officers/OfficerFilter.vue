@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed, watch } from 'vue'
-import { unwrap } from '../../common/client'
-import { useLoad } from '../../common/load'
+import { getDataOrThrow } from '../../common/client'
+import { useLoad } from '../../common/use-load'
 import { bank } from '../client'
 import { handedTimes } from './selection'
 
 /** Chooses the officer whose suits a list shows. The value is an account ID, or 0 for all. */
 const officer = defineModel<number>({ required: true })
-const { data, reload } = useLoad(() => unwrap(bank.GET('/api/officers')))
+const { data, reload } = useLoad(() => getDataOrThrow(bank.GET('/api/officers')))
 watch(handedTimes, reload)
 
 /**

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { nextTick, ref, watch } from 'vue'
-import { unwrap } from '../../common/client'
+import { getDataOrThrow } from '../../common/client'
 import { bank } from '../client'
 import ActionButtons from '../ui/ActionButtons.vue'
 import { sendAction } from '../ui/send-action'
@@ -24,7 +24,9 @@ const ask = async () => {
   close()
   isAsking.value = true
   try {
-    act.value = await unwrap(bank.POST('/api/handovers/form', { body: { suits: props.suits } }))
+    act.value = await getDataOrThrow(
+      bank.POST('/api/handovers/form', { body: { suits: props.suits } }),
+    )
     await nextTick()
     await form.value?.show(act.value)
   } catch (refused) {

@@ -2,8 +2,8 @@
 import { computed, ref, watch } from 'vue'
 import EmptyState from '../../common/EmptyState.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { unwrap } from '../../common/client'
-import { useLoad } from '../../common/load'
+import { getDataOrThrow } from '../../common/client'
+import { useLoad } from '../../common/use-load'
 import { bank } from '../client'
 import JudgmentStages from '../judgment/JudgmentStages.vue'
 import Motions from '../motions/Motions.vue'
@@ -21,7 +21,7 @@ import Steps from './Steps.vue'
 const props = defineProps<{ reference: string; loan: string; seen?: unknown }>()
 defineEmits<{ changed: [] }>()
 const { data, error, reload } = useLoad(() =>
-  unwrap(bank.GET('/api/suits/{id}/course', { params: { path: { id: props.reference } } })),
+  getDataOrThrow(bank.GET('/api/suits/{id}/course', { params: { path: { id: props.reference } } })),
 )
 watch(() => props.seen, reload)
 

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { components } from '../../api/bank'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { postJson } from '../../common/client'
-import { may } from '../../common/session'
+import { hasPermission } from '../../common/session'
 import ActionButtons from '../ui/ActionButtons.vue'
 import type { Action } from '../ui/types'
 import Steps from './Steps.vue'
@@ -53,7 +53,13 @@ const RESPONSES = { evidence_opinion: '质证意见', jurisdiction_reply: '答�
       <h2>被告提交的材料 {{ of.papers.length }} 份</h2>
       <StatusBadge v-if="of.is_unread" tone="warn">待查阅</StatusBadge>
       <StatusBadge v-if="of.is_settlement_declined" tone="warn">被告不同意调解方案</StatusBadge>
-      <ActionButtons v-if="may('task.done')" class="push" :acts="acts" small :run="endTask" />
+      <ActionButtons
+        v-if="hasPermission('task.done')"
+        class="push"
+        :acts="acts"
+        small
+        :run="endTask"
+      />
     </div>
     <article v-for="(paper, i) in of.papers" :key="i">
       <Steps :steps="[paper.step]" />
@@ -67,7 +73,7 @@ const RESPONSES = { evidence_opinion: '质证意见', jurisdiction_reply: '答�
       <StatusBadge v-if="paper.response?.is_given" tone="ok" plain
         >本行已提交{{ RESPONSES[paper.response.kind] }}</StatusBadge
       >
-      <p v-else-if="paper.response && may('suit.draft')" class="no-print">
+      <p v-else-if="paper.response && hasPermission('suit.draft')" class="no-print">
         <RouterLink :to="`/suits/${reference}?motion=${paper.response.kind}`"
           >起草{{ RESPONSES[paper.response.kind] }}</RouterLink
         >

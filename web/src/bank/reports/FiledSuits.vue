@@ -2,11 +2,11 @@
 import { computed, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import EmptyState from '../../common/EmptyState.vue'
-import ListOutput from '../../common/ListOutput.vue'
-import { unwrap } from '../../common/client'
-import { longDate, yuan } from '../../common/format'
-import type { Column } from '../../common/list-output'
-import { useLoad } from '../../common/load'
+import ListExportButtons from '../../common/ListExportButtons.vue'
+import { getDataOrThrow } from '../../common/client'
+import { longDate, formatYuan } from '../../common/format'
+import type { ExportColumn } from '../../common/list-export'
+import { useLoad } from '../../common/use-load'
 import { bank } from '../client'
 import PageHeader from '../ui/PageHeader.vue'
 import ViewTabs from '../ui/ViewTabs.vue'
@@ -41,7 +41,7 @@ const router = useRouter()
 const axis = computed(() => VIEWS.find(({ key }) => key === route.query.by)?.key ?? 'month')
 const show = (query: Values) => router.replace({ query: { ...route.query, ...query } })
 const ask = ({ from, to }: Values) =>
-  unwrap(bank.GET('/api/reports', { params: { query: { from, to } } }))
+  getDataOrThrow(bank.GET('/api/reports', { params: { query: { from, to } } }))
 const { data: report, error, reload } = useLoad(() => ask(route.query as Values), 60)
 watch([() => route.query.from, () => route.query.to], reload)
 
@@ -59,7 +59,7 @@ const title = computed(() => {
   const share = percent(priced_recovered, rate_base)
   if (!suits) return '诉讼报表'
   const words = priced_recovered === recovered && rate_base === claimed ? '占起诉金额的' : '收回率'
-  return `已收回 ${yuan(recovered)} 元${share === undefined ? '' : `，${words} ${share}%`}`
+  return `已收回 ${formatYuan(recovered)} 元${share === undefined ? '' : `，${words} ${share}%`}`
 })
 
 /**
@@ -79,7 +79,7 @@ const slowest = computed(() => {
     )
     .sort((a, b) => b.days - a.days)[0]
 })
-const columns = computed<Column<ReportRow>[]>(() => [
+const columns = computed<ExportColumn<ReportRow>[]>(() => [
   [AXES[axis.value], (line) => line.name],
   ...[...MEASURES, RATE_BASE].map(columnOf),
 ])
@@ -89,7 +89,7 @@ const columns = computed<Column<ReportRow>[]>(() => [
   <PageHeader :title="title">
     <template #before><RouterLink to="/reports">返回清收报表</RouterLink></template>
     <template v-if="report">
-      {{ period }}起诉 {{ report.total.suits }} 件，{{ yuan(report.total.claimed!) }} 元。
+      {{ period }}起诉 {{ report.total.suits }} 件，{{ formatYuan(report.total.claimed!) }} 元。
       <RouterLink v-if="report.total.unpriced" :to="linkToFigureSuits(report, 'unpriced')"
         >{{ report.total.unpriced }} 件无起诉金额，不计入收回率基数</RouterLink
       >
@@ -102,7 +102,7 @@ const columns = computed<Column<ReportRow>[]>(() => [
     </template>
     <template #do>
       <PeriodForm :period="report" :check="ask" />
-      <ListOutput
+      <ListExportButtons
         v-if="report?.total.suits"
         name="诉讼报表"
         :rows="linesOf(report, axis)"

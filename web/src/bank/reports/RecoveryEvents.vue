@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
 import EmptyState from '../../common/EmptyState.vue'
-import ListOutput from '../../common/ListOutput.vue'
+import ListExportButtons from '../../common/ListExportButtons.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { unwrap } from '../../common/client'
-import { describeFilter, type Column } from '../../common/list-output'
-import { useLoad } from '../../common/load'
-import { labelOfStage } from '../../common/states'
+import { getDataOrThrow } from '../../common/client'
+import { joinFilterLabels, type ExportColumn } from '../../common/list-export'
+import { useLoad } from '../../common/use-load'
+import { caseStageLabel } from '../../common/case-states'
 import { bank } from '../client'
 import PageHeader from '../ui/PageHeader.vue'
 import type { Values } from '../ui/types'
@@ -25,7 +25,7 @@ import {
 const { from, to, by, key, name, ...query } = useRoute().query as Values
 const figure = (query.figure ?? 'receipts') as RecoveryFigureKey
 const ask = (rows?: 'all') =>
-  unwrap(
+  getDataOrThrow(
     bank.GET('/api/reports/recoveries/events', {
       params: { query: { from, to, by, key, figure, rows } },
     }),
@@ -63,7 +63,7 @@ const LISTS: List[] = [
   { name: '在办案件明细', unit: '件', opens: STOCK, sums: ['owed', 'owed_principal'] },
 ]
 const list = LISTS.find(({ opens }) => opens.includes(figure)) ?? RECEIPTS
-const filter = describeFilter(
+const filter = joinFilterLabels(
   list.day && from && to && `${from} 至 ${to}`,
   name,
   figure in NAMES && `指标：${NAMES[figure]}`,
@@ -77,22 +77,22 @@ const basisOf = ({ receipt, figures }: Partial<Row>) => {
  * A row of the table. All fields but the figures are optional, because the totals have no others.
  */
 type EventTableRow = Partial<Row> & Pick<Row, 'figures'>
-const DAY: Column<EventTableRow>[] = list.day ? [[list.day, (row) => row.on, 'date']] : []
-const OF_RECEIPT: Column<EventTableRow>[] = [
+const DAY: ExportColumn<EventTableRow>[] = list.day ? [[list.day, (row) => row.on, 'date']] : []
+const OF_RECEIPT: ExportColumn<EventTableRow>[] = [
   ['款项类型', (row) => row.receipt?.way],
   ['付款人', (row) => row.receipt?.payer],
   ['抵充依据', basisOf],
   ['核心交易流水号', (row) => row.receipt?.number],
   ['证据编号', (row) => row.receipt?.record],
 ]
-const COLUMNS: Column<EventTableRow>[] = [
+const COLUMNS: ExportColumn<EventTableRow>[] = [
   ['借款人', (row) => row.suit?.borrower],
   ['合同编号', (row) => row.suit?.contract_no],
   ['法院', (row) => row.suit?.court],
   ['案号', (row) => row.suit?.case_number],
   ['支行', (row) => row.suit?.sub_branch],
   ['经办人', (row) => row.officer],
-  ['当前阶段', (row) => row.progress && labelOfStage(row.progress)],
+  ['当前阶段', (row) => row.progress && caseStageLabel(row.progress)],
   ...DAY,
   ...list.sums.map(columnOf),
   ...(list === RECEIPTS ? OF_RECEIPT : []),
@@ -109,7 +109,7 @@ const COLUMNS: Column<EventTableRow>[] = [
       >仅列出前 {{ data.rows.length }} {{ list.unit }}，合计、导出和打印含全部。</b
     >
     <template #do>
-      <ListOutput
+      <ListExportButtons
         v-if="data?.count"
         :name="list.name"
         :rows="fetchAll"
@@ -156,7 +156,7 @@ const COLUMNS: Column<EventTableRow>[] = [
           </td>
           <td v-else class="nowrap">
             <StatusBadge :tone="row.progress.tone" plain>{{
-              labelOfStage(row.progress)
+              caseStageLabel(row.progress)
             }}</StatusBadge>
           </td>
           <td

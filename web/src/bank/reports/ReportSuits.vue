@@ -2,12 +2,12 @@
 import { computed } from 'vue'
 import { useRoute } from 'vue-router'
 import EmptyState from '../../common/EmptyState.vue'
-import ListOutput from '../../common/ListOutput.vue'
+import ListExportButtons from '../../common/ListExportButtons.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { unwrap } from '../../common/client'
-import { describeFilter, type Column } from '../../common/list-output'
-import { useLoad } from '../../common/load'
-import { labelOfStage } from '../../common/states'
+import { getDataOrThrow } from '../../common/client'
+import { joinFilterLabels, type ExportColumn } from '../../common/list-export'
+import { useLoad } from '../../common/use-load'
+import { caseStageLabel } from '../../common/case-states'
 import { bank } from '../client'
 import PageHeader from '../ui/PageHeader.vue'
 import type { Values } from '../ui/types'
@@ -16,7 +16,9 @@ import { MEASURES, RATE_BASE, columnOf, pageOfSuit, textOf } from './figures'
 /** The suits behind one figure of the report. */
 const { from, to, by, key, figure, name } = useRoute().query as Values
 const ask = (rows?: 'all') =>
-  unwrap(bank.GET('/api/reports/suits', { params: { query: { from, to, by, key, figure, rows } } }))
+  getDataOrThrow(
+    bank.GET('/api/reports/suits', { params: { query: { from, to, by, key, figure, rows } } }),
+  )
 const { data, error, reload } = useLoad(ask)
 const fetchAll = async () => (await ask('all')).rows
 type Row = Awaited<ReturnType<typeof fetchAll>>[number]
@@ -26,13 +28,13 @@ const OF_ONE_SUIT = [...MEASURES, RATE_BASE].filter(
 )
 const shown = OF_ONE_SUIT.filter((one) => ['claimed', 'recovered', figure].includes(one.figure))
 const chosen = [...MEASURES, RATE_BASE].find((one) => one.figure === figure)
-const filter = describeFilter(
+const filter = joinFilterLabels(
   from && to && `${from} 至 ${to} 起诉`,
   name,
   chosen && `指标：${chosen.name}`,
 )
 const count = computed(() => data.value?.total.suits ?? 0)
-const COLUMNS: Column<Row>[] = [
+const COLUMNS: ExportColumn<Row>[] = [
   ['借款人', (row) => row.suit.borrower],
   ['合同编号', (row) => row.suit.contract_no],
   ['法院', (row) => row.suit.court],
@@ -40,7 +42,7 @@ const COLUMNS: Column<Row>[] = [
   ['支行', (row) => row.suit.sub_branch],
   ['经办人', (row) => row.officer],
   ['起诉日期', (row) => row.filed_on, 'date'],
-  ['阶段', (row) => labelOfStage(row.progress)],
+  ['阶段', (row) => caseStageLabel(row.progress)],
   ...shown.map(columnOf),
 ]
 </script>
@@ -55,7 +57,7 @@ const COLUMNS: Column<Row>[] = [
       >仅列出前 {{ data.rows.length }} 件，合计、导出和打印含全部案件。</b
     >
     <template #do>
-      <ListOutput
+      <ListExportButtons
         v-if="count"
         name="报表案件明细"
         :rows="fetchAll"
@@ -95,7 +97,7 @@ const COLUMNS: Column<Row>[] = [
           <td class="num">{{ row.filed_on }}</td>
           <td class="nowrap">
             <StatusBadge :tone="row.progress.tone" plain>{{
-              labelOfStage(row.progress)
+              caseStageLabel(row.progress)
             }}</StatusBadge>
           </td>
           <td v-for="measure in shown" :key="measure.name" class="right num">

@@ -1,6 +1,6 @@
 import type { components } from '../../api/bank'
-import { yuan } from '../../common/format'
-import type { Column } from '../../common/list-output'
+import { formatYuan } from '../../common/format'
+import type { ExportColumn } from '../../common/list-export'
 import { sumOf } from '../suits/rows'
 
 export type Fee = components['schemas']['FeeRow']
@@ -53,13 +53,13 @@ export const describeFees = (fees: Fee[]): string => {
   const unknown = fees.filter((fee) => !fee.amount).length
   const total = totalOf(fees)
   if (!total) return `${fees.length} 笔`
-  return `${fees.length} 笔，${yuan(total)} 元${unknown ? `（${unknown} 笔金额未计）` : ''}`
+  return `${fees.length} 笔，${formatYuan(total)} 元${unknown ? `（${unknown} 笔金额未计）` : ''}`
 }
 
 /**
  * The columns of the exported fee list. Fields are optional, since the total has only an amount.
  */
-export const sheetColumns = (list: FeeList): Column<Partial<Fee>>[] => [
+export const sheetColumns = (list: FeeList): ExportColumn<Partial<Fee>>[] => [
   ['法院', (row) => row.suit?.court],
   ['案号', (row) => row.suit?.case_number],
   ['被告', (row) => row.suit?.borrower],

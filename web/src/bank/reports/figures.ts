@@ -1,7 +1,7 @@
 import type { RouteLocationRaw } from 'vue-router'
 import type { components } from '../../api/bank'
-import { yuan } from '../../common/format'
-import type { Column } from '../../common/list-output'
+import { formatYuan } from '../../common/format'
+import type { ExportColumn } from '../../common/list-export'
 
 type Schemas = components['schemas']
 export type Figures = Schemas['ReportFigures']
@@ -70,14 +70,14 @@ const valueOf = (figures: Figures, { figure, of }: ReportColumn) =>
   of ? percent(figures[figure], figures[of]) : figures[figure]
 export const textOf = (figures: Figures, measure: ReportColumn): string => {
   const value = valueOf(figures, measure) ?? '—'
-  return measure.type && value !== '—' ? yuan(String(value)) : String(value)
+  return measure.type && value !== '—' ? formatYuan(String(value)) : String(value)
 }
 /** Whether a figure has suits to link to. A zero has none, except for a duration or an award. */
 const hasSuits = (figures: Figures, { figure }: ReportColumn): boolean =>
   figure.endsWith('_days')
     ? figure in figures
     : Number(figures[figure === 'awarded' ? 'tried' : figure]) > 0
-export const columnOf = (measure: ReportColumn): Column<{ figures: Figures }> => [
+export const columnOf = (measure: ReportColumn): ExportColumn<{ figures: Figures }> => [
   measure.name,
   (row) => valueOf(row.figures, measure),
   measure.of ? 'money' : (measure.type ?? 'number'), // the type with two decimals

@@ -1,6 +1,6 @@
 import type { components } from '../../api/bank'
-import { yuan } from '../../common/format'
-import type { Column } from '../../common/list-output'
+import { formatYuan } from '../../common/format'
+import type { ExportColumn } from '../../common/list-export'
 import { withDisplayNames, percent, type FigureRow, type Period } from './figures'
 
 type Schemas = components['schemas']
@@ -77,9 +77,9 @@ const valueOf = (figures: Figures, figure: RecoveryFigureKey): string | number |
 }
 export const textOf = (figures: Figures, figure: RecoveryFigureKey): string => {
   const value = valueOf(figures, figure) ?? '—'
-  return typeof value === 'string' && value !== '—' ? yuan(value) : String(value)
+  return typeof value === 'string' && value !== '—' ? formatYuan(value) : String(value)
 }
-export const columnOf = (figure: RecoveryFigureKey): Column<{ figures: Figures }> => [
+export const columnOf = (figure: RecoveryFigureKey): ExportColumn<{ figures: Figures }> => [
   NAMES[figure],
   (row) => valueOf(row.figures, figure),
   COUNTS.includes(figure) ? 'number' : 'money',

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import EmptyState from '../../common/EmptyState.vue'
-import Paper from '../../common/Paper.vue'
-import { unwrap } from '../../common/client'
-import { yuanOrUnknown } from '../../common/format'
-import { useKeys } from '../../common/keyboard'
-import { useLoad } from '../../common/load'
+import CourtDocument from '../../common/CourtDocument.vue'
+import { getDataOrThrow } from '../../common/client'
+import { formatYuanOrUnknown } from '../../common/format'
+import { useKeyboardShortcuts } from '../../common/keyboard'
+import { useLoad } from '../../common/use-load'
 import { bank } from '../client'
 import ActionButtons from '../ui/ActionButtons.vue'
 import DeadlineBadge from '../ui/DeadlineBadge.vue'
@@ -27,7 +27,7 @@ const {
   data: review,
   error,
   reload,
-} = useLoad(() => unwrap(bank.GET('/api/reviews/{reference}', { params: { path } })))
+} = useLoad(() => getDataOrThrow(bank.GET('/api/reviews/{reference}', { params: { path } })))
 /** The loaded draft, or undefined while its version differs from the one in the review queue. */
 const shown = computed(() =>
   review.value?.page.version === props.draft.version ? review.value : undefined,
@@ -79,7 +79,7 @@ const approveDraft = () => {
   approve(props.draft)
   emit('decided')
 }
-useKeys({ a: approveDraft, s: () => void acts.value?.start(RETURN) })
+useKeyboardShortcuts({ a: approveDraft, s: () => void acts.value?.start(RETURN) })
 </script>
 
 <template>
@@ -89,7 +89,7 @@ useKeys({ a: approveDraft, s: () => void acts.value?.start(RETURN) })
         <div>
           <h2>{{ draft.borrower }}</h2>
           <p class="soft facts">
-            <span>{{ kindOf(draft) }}，起诉金额 {{ yuanOrUnknown(draft.total) }}</span>
+            <span>{{ kindOf(draft) }}，起诉金额 {{ formatYuanOrUnknown(draft.total) }}</span>
             <span>{{ draft.court }}</span>
             <span>{{ draft.drafted_by }}起草，第 {{ draft.version }} 版</span>
             <OpenGrievance :loan="shown?.page.id" />
@@ -144,7 +144,7 @@ useKeys({ a: approveDraft, s: () => void acts.value?.start(RETURN) })
             {{ titleOf(one.paper) }}
           </button>
         </div>
-        <Paper :paper="paper" :marked="chosen ? [] : marked" />
+        <CourtDocument :paper="paper" :marked="chosen ? [] : marked" />
       </section>
     </template>
     <section v-else class="panel"><EmptyState kind="loading" /></section>

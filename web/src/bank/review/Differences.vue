@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { isLate } from '../../common/recording-time'
+import { isRecordedLate } from '../../common/recording-time'
 import ManualEdit from '../ui/ManualEdit.vue'
 import { compareWithLedger } from '../suit/ledger-comparison'
 import type { ScreeningResult } from '../suit/types'
@@ -30,7 +30,7 @@ const title = computed(() => {
 const books = computed(() => compareWithLedger(props.review.page))
 const evidence = computed(() => props.review.page.evidence)
 const late = computed(
-  () => evidence.value.filter((item) => item.fixing && isLate(item.fixing)).length,
+  () => evidence.value.filter((item) => item.fixing && isRecordedLate(item.fixing)).length,
 )
 const doubtful = computed(() => evidence.value.filter((item) => !item.is_intact).length)
 </script>

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import EmptyState from '../../common/EmptyState.vue'
-import Paper from '../../common/Paper.vue'
-import { unwrap } from '../../common/client'
-import { useKeys } from '../../common/keyboard'
-import { useLoad } from '../../common/load'
+import CourtDocument from '../../common/CourtDocument.vue'
+import { getDataOrThrow } from '../../common/client'
+import { useKeyboardShortcuts } from '../../common/keyboard'
+import { useLoad } from '../../common/use-load'
 import { bank } from '../client'
 import MotionEffects from '../motions/MotionEffects.vue'
 import { performMotionAction, paperUrl, type Motion } from '../motions/motions'
@@ -17,7 +17,7 @@ const props = defineProps<{ motion: Motion }>()
 
 const path = { id: props.motion.suit, motion: props.motion.reference }
 const { data, error, reload } = useLoad(() =>
-  unwrap(bank.GET('/api/suits/{id}/motions/{motion}', { params: { path } })),
+  getDataOrThrow(bank.GET('/api/suits/{id}/motions/{motion}', { params: { path } })),
 )
 /** The loaded motion, unless its version differs from the one in the list. */
 const shown = computed(() =>
@@ -41,7 +41,10 @@ const run = (act: Action, values: Values) => performMotionAction(props.motion, a
 const approve = () => {
   if (shown.value && approval.value) void run(approval.value, {})
 }
-useKeys({ a: approve, s: () => void (refusals.value[0] && acts.value?.start(refusals.value[0])) })
+useKeyboardShortcuts({
+  a: approve,
+  s: () => void (refusals.value[0] && acts.value?.start(refusals.value[0])),
+})
 </script>
 
 <template>
@@ -86,7 +89,7 @@ useKeys({ a: approve, s: () => void (refusals.value[0] && acts.value?.start(refu
           >PDF<span class="sr">（新窗口）</span></a
         >
       </div>
-      <Paper :paper="paper" />
+      <CourtDocument :paper="paper" />
     </section>
   </div>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { yuan } from '../../common/format'
+import { formatYuan } from '../../common/format'
 import DeadlineRow from '../deadlines/DeadlineRow.vue'
 import type { RunAction, Waiver } from '../deadlines/types'
 import ActionButtons from '../ui/ActionButtons.vue'
@@ -22,7 +22,7 @@ const run: RunAction = async (act, values) => {
         <h2>{{ waiver.borrower }}</h2>
         <p class="soft facts">
           <span>{{ waiver.entry.title }}</span>
-          <span v-if="waiver.total">欠款 {{ yuan(waiver.total) }} 元</span>
+          <span v-if="waiver.total">欠款 {{ formatYuan(waiver.total) }} 元</span>
           <span>{{ waiver.entry.by }} {{ waiver.is_status ? '' : day(waiver.entry.on) }}提出</span>
           <RouterLink :to="{ path: `/loans/${waiver.loan}`, query: { right: waiver.row?.code } }"
             >查看该笔贷款</RouterLink

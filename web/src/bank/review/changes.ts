@@ -1,4 +1,4 @@
-import type { CourtPaper } from '../../common/paper'
+import type { CourtDocumentData } from '../../common/court-document'
 import { whoAndWhen } from '../suit/editing'
 import { titleOf, type Papers } from '../suit/types'
 import type { Schemas } from '../today'
@@ -28,7 +28,7 @@ interface Part extends Pick<Change, 'row' | 'name'> {
 }
 
 const EVIDENCE = 'evidence-list.pdf'
-const textOf = (paper?: CourtPaper) => JSON.stringify(paper?.rows.map((row) => row.cells))
+const textOf = (paper?: CourtDocumentData) => JSON.stringify(paper?.rows.map((row) => row.cells))
 
 /** A row's display name. The form labels row D0 (事实与理由) only with a hint in brackets. */
 const nameOfRow = (key: string, label = '') => (key === 'D0' ? '事实与理由' : label || '起诉状')

@@ -1,5 +1,9 @@
 import { shallowReactive } from 'vue'
-import { cameBack, queueAction, type Action } from '../../common/pending-actions'
+import {
+  undoneOrRefusedActions,
+  queueAction,
+  type UndoableRequest,
+} from '../../common/pending-actions'
 import type { Schemas } from '../today'
 
 /** Identifies one version of a drafted suit. */
@@ -20,10 +24,10 @@ export const keyOf = (draft: Draft): string => `${draft.reference} ${draft.versi
 const decided = shallowReactive(new Map<string, string>())
 export const isDecided = (draft: Draft): boolean => {
   const page = decided.get(keyOf(draft))
-  return !!page && !cameBack.has(page)
+  return !!page && !undoneOrRefusedActions.has(page)
 }
 
-const decide = (drafts: Draft[], act: Omit<Action, 'before'>) => {
+const decide = (drafts: Draft[], act: Omit<UndoableRequest, 'before'>) => {
   const { reference, version } = drafts[0]!
   // Forget this page's earlier decisions, so that undone drafts do not count as decided again.
   for (const [key, page] of decided) if (page === act.page) decided.delete(key)
@@ -61,7 +65,7 @@ export const returnDraft = (draft: Draft, typed: string): void => {
 }
 /** The comment that the reviewer had typed for a return that was undone or refused. */
 export const previousComment = (draft: Draft): string | undefined =>
-  (cameBack.get(pageOf(draft))?.body as { reason?: string } | undefined)?.reason
+  (undoneOrRefusedActions.get(pageOf(draft))?.body as { reason?: string } | undefined)?.reason
 
 export const approveTogether = (drafts: Draft[]): void =>
   decide(drafts, {

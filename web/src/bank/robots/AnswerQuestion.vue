@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, shallowRef, watch } from 'vue'
-import { unwrap } from '../../common/client'
+import { getDataOrThrow } from '../../common/client'
 import { bank } from '../client'
 import Screenshot from './Screenshot.vue'
 import { clock, type Schemas } from './labels'
@@ -49,7 +49,7 @@ const send = async () => {
   let isOver = true
   try {
     const body = { question: question.id, answer: text.value.trim() }
-    await unwrap(bank.POST('/api/robots/reply', { body }))
+    await getDataOrThrow(bank.POST('/api/robots/reply', { body }))
     wasTaken.value = true
     emit('answered')
   } catch (why) {

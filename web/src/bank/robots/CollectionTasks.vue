@@ -3,12 +3,12 @@ import { computed, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import EmptyState from '../../common/EmptyState.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import StatusCells from '../../common/StatusCells.vue'
-import { unwrap } from '../../common/client'
-import { useKeys } from '../../common/keyboard'
-import { useLoad } from '../../common/load'
-import ListOutput from '../../common/ListOutput.vue'
-import { fetchPages, type Column } from '../../common/list-output'
+import StatusCountChart from '../../common/StatusCountChart.vue'
+import { getDataOrThrow } from '../../common/client'
+import { useKeyboardShortcuts } from '../../common/keyboard'
+import { useLoad } from '../../common/use-load'
+import ListExportButtons from '../../common/ListExportButtons.vue'
+import { fetchAllPages, type ExportColumn } from '../../common/list-export'
 import { bank } from '../client'
 import { ROUND_STATES, TASK_TONES, moment, type RoundState, type Schemas } from './labels'
 
@@ -28,7 +28,7 @@ const counts = computed(() => props.robots.counts.map((c) => [c.state, c.n] as [
 const all = computed(() => counts.value.reduce((sum, [, n]) => sum + n, 0))
 
 const ask = (before?: number) =>
-  unwrap(
+  getDataOrThrow(
     bank.GET('/api/robots/rounds', {
       params: { query: { state: state.value ?? undefined, before } },
     }),
@@ -59,7 +59,12 @@ const open = () => {
   const task = tasks?.find((t) => t.state === 'stopped') ?? tasks?.[0]
   if (task) void router.push(`/robots/tasks/${task.id}`)
 }
-useKeys({ j: () => move(1), k: () => move(-1), Enter: open, Escape: () => void show(null) })
+useKeyboardShortcuts({
+  j: () => move(1),
+  k: () => move(-1),
+  Enter: open,
+  Escape: () => void show(null),
+})
 
 /** Formats the time of the latest activity in one loan's group of robot tasks. */
 const last = (round: Schemas['RobotRound']) => {
@@ -72,7 +77,7 @@ const why = (round: Schemas['RobotRound']) =>
   round.tasks.find((t) => t.state === 'waiting' && t.why)?.why ??
   ''
 
-const COLUMNS: Column<Schemas['RobotRound']>[] = [
+const COLUMNS: ExportColumn<Schemas['RobotRound']>[] = [
   ['借款人', (round) => round.tasks[0]?.borrower],
   ['合同号', (round) => round.contract_no],
   ['各系统', (round) => round.tasks.map((task) => `${task.name}：${task.label}`).join('；')],
@@ -80,7 +85,7 @@ const COLUMNS: Column<Schemas['RobotRound']>[] = [
   ['发起日期', (round) => round.tasks[0]?.created, 'date'],
 ]
 const fetchAll = () =>
-  fetchPages<Schemas['RobotRound']>(async (last) => {
+  fetchAllPages<Schemas['RobotRound']>(async (last) => {
     const page = await ask(last?.round)
     return page.rounds
   })
@@ -96,7 +101,7 @@ const fetchAll = () =>
       says="请点击上方“发起机器人采集”，或在“诉讼案件”中勾选逾期贷款。"
     />
     <template v-else>
-      <StatusCells
+      <StatusCountChart
         class="units"
         :counts="counts"
         :states="ROUND_STATES"
@@ -140,7 +145,7 @@ const fetchAll = () =>
           </tr>
         </tbody>
       </table>
-      <ListOutput
+      <ListExportButtons
         v-if="rounds.length"
         name="采集任务"
         :rows="fetchAll"

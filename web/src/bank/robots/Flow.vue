@@ -3,8 +3,8 @@ import { computed, nextTick, ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import EmptyState from '../../common/EmptyState.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { unwrap } from '../../common/client'
-import { useLoad } from '../../common/load'
+import { getDataOrThrow } from '../../common/client'
+import { useLoad } from '../../common/use-load'
 import { bank } from '../client'
 import { duration } from './labels'
 
@@ -16,7 +16,7 @@ const {
   error,
   reload,
 } = useLoad(() =>
-  unwrap(bank.GET('/api/robots/flows/{id}', { params: { path: { id: id.value } } })),
+  getDataOrThrow(bank.GET('/api/robots/flows/{id}', { params: { path: { id: id.value } } })),
 )
 watch(id, reload)
 const lines = computed(() => (flow.value?.text ?? '').replace(/\n$/, '').split('\n'))

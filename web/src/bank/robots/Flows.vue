@@ -2,15 +2,15 @@
 import { computed } from 'vue'
 import EmptyState from '../../common/EmptyState.vue'
 import StatusBadge, { type Tone } from '../../common/StatusBadge.vue'
-import { unwrap } from '../../common/client'
-import { useLoad } from '../../common/load'
+import { getDataOrThrow } from '../../common/client'
+import { useLoad } from '../../common/use-load'
 import { bank } from '../client'
 import Tabs from './Tabs.vue'
 import { nowInBeijing, duration, moment, type Schemas } from './labels'
 
 /** Lists the robots' flows with their recent results. */
 type Flow = Schemas['RobotFlow']
-const { data, error, reload } = useLoad(() => unwrap(bank.GET('/api/robots/flows')), 30)
+const { data, error, reload } = useLoad(() => getDataOrThrow(bank.GET('/api/robots/flows')), 30)
 const flows = computed(() => data.value?.flows ?? [])
 const heading = computed(() => {
   if (!data.value) return '机器人流程'

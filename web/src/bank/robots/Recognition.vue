@@ -2,9 +2,9 @@
 import { computed, nextTick, onUnmounted, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import EmptyState from '../../common/EmptyState.vue'
-import { isPending, sentTimes } from '../../common/pending-actions'
-import { unwrap } from '../../common/client'
-import { useLoad } from '../../common/load'
+import { hasPendingAction, sendAttemptCount } from '../../common/pending-actions'
+import { getDataOrThrow } from '../../common/client'
+import { useLoad } from '../../common/use-load'
 import { bank } from '../client'
 import PaperKind from './PaperKind.vue'
 import Scan from './Scan.vue'
@@ -24,16 +24,16 @@ const {
   data: paper,
   error,
   reload,
-  follow,
+  startPolling,
 } = useLoad(() =>
-  unwrap(bank.GET('/api/recognitions/{id}', { params: { path: { id: id.value } } })),
+  getDataOrThrow(bank.GET('/api/recognitions/{id}', { params: { path: { id: id.value } } })),
 )
-watch([id, sentTimes], reload)
-follow(2, () => paper.value?.state === 'waiting')
+watch([id, sendAttemptCount], reload)
+startPolling(2, () => paper.value?.state === 'waiting')
 
 const isOpen = computed(() => paper.value?.state === 'open')
 const isMending = ref(false)
-const isDecided = computed(() => !!paper.value && isPending(pageOf(paper.value)))
+const isDecided = computed(() => !!paper.value && hasPendingAction(pageOf(paper.value)))
 const canType = computed(() => (isOpen.value || isMending.value) && !isDecided.value)
 const reason = ref('')
 const pages = computed(() =>
@@ -133,7 +133,7 @@ const confirm = async () => {
   isSending.value = true
   try {
     const body = { id: id.value, ...answer() }
-    const found = await unwrap(bank.POST('/api/recognitions/check', { body }))
+    const found = await getDataOrThrow(bank.POST('/api/recognitions/check', { body }))
     if (JSON.stringify(body) !== JSON.stringify({ id: id.value, ...answer() })) return
     faults.value = found.faults
     doubt.value = found.doubt
@@ -179,7 +179,7 @@ const readAs = async (kind: string) => {
   isSending.value = true
   failed.value = ''
   const body = { id: id.value, kind: kind as 'id_front' }
-  await unwrap(bank.POST('/api/recognitions/confirm', { body })).catch(
+  await getDataOrThrow(bank.POST('/api/recognitions/confirm', { body })).catch(
     (refused: Error) => (failed.value = refused.message),
   )
   await reload()

@@ -3,12 +3,12 @@ import { computed, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import EmptyState from '../../common/EmptyState.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { isPending, sentTimes } from '../../common/pending-actions'
-import { unwrap } from '../../common/client'
-import { useKeys } from '../../common/keyboard'
-import { useLoad } from '../../common/load'
-import ListOutput from '../../common/ListOutput.vue'
-import type { Column } from '../../common/list-output'
+import { hasPendingAction, sendAttemptCount } from '../../common/pending-actions'
+import { getDataOrThrow } from '../../common/client'
+import { useKeyboardShortcuts } from '../../common/keyboard'
+import { useLoad } from '../../common/use-load'
+import ListExportButtons from '../../common/ListExportButtons.vue'
+import type { ExportColumn } from '../../common/list-export'
 import { bank } from '../client'
 import Tabs from './Tabs.vue'
 import { pageOf } from './scan-decisions'
@@ -23,17 +23,19 @@ const contract = computed(() => String(route.query.contract ?? '') || undefined)
 const sought = ref(contract.value ?? '')
 const search = () => router.replace({ query: { contract: sought.value.trim() || undefined } })
 const ask = (rows?: 'all') =>
-  unwrap(
+  getDataOrThrow(
     bank.GET('/api/recognitions', { params: { query: { contract_no: contract.value, rows } } }),
   )
 const { data, error, reload } = useLoad(() => ask(), 10)
-watch([contract, sentTimes], reload)
+watch([contract, sendAttemptCount], reload)
 const papers = computed(() => data.value?.recognitions ?? [])
-const first = computed(() => papers.value.find((p) => p.state === 'open' && !isPending(pageOf(p))))
+const first = computed(() =>
+  papers.value.find((p) => p.state === 'open' && !hasPendingAction(pageOf(p))),
+)
 const waiting = computed(
   () =>
     (data.value?.open ?? 0) -
-    papers.value.filter((p) => p.state === 'open' && isPending(pageOf(p))).length,
+    papers.value.filter((p) => p.state === 'open' && hasPendingAction(pageOf(p))).length,
 )
 /** Scans are waiting, but OCR is unavailable. */
 const isHalted = computed(() => !!data.value?.halt && data.value.reading > 0)
@@ -54,9 +56,13 @@ const cursor = ref(0)
 const move = (n: number) =>
   (cursor.value = Math.max(0, Math.min(papers.value.length - 1, cursor.value + n)))
 const open = (paper?: Paper) => paper && void router.push(pageOf(paper))
-useKeys({ j: () => move(1), k: () => move(-1), Enter: () => open(papers.value[cursor.value]) })
+useKeyboardShortcuts({
+  j: () => move(1),
+  k: () => move(-1),
+  Enter: () => open(papers.value[cursor.value]),
+})
 
-const COLUMNS: Column<Paper>[] = [
+const COLUMNS: ExportColumn<Paper>[] = [
   ['材料', (paper) => paper.label],
   ['文件', (paper) => paper.name],
   ['借款人', (paper) => paper.borrower],
@@ -129,7 +135,7 @@ const fetchAll = async () => (await ask('all')).recognitions
           </td>
           <td class="soft extra" translate="no">{{ paper.source }}</td>
           <td>
-            <StatusBadge v-if="isPending(pageOf(paper))" tone="info">即将发出</StatusBadge>
+            <StatusBadge v-if="hasPendingAction(pageOf(paper))" tone="info">即将发出</StatusBadge>
             <StatusBadge v-else :tone="PAPER_STATES[paper.state].tone">{{
               PAPER_STATES[paper.state].word
             }}</StatusBadge>
@@ -138,7 +144,7 @@ const fetchAll = async () => (await ask('all')).recognitions
         </tr>
       </tbody>
     </table>
-    <ListOutput
+    <ListExportButtons
       v-if="papers.length"
       name="识别材料"
       :rows="fetchAll"

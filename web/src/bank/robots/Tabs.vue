@@ -1,11 +1,11 @@
 <script setup lang="ts">
-import { may } from '../../common/session'
+import { hasPermission } from '../../common/session'
 import { useScansWaiting } from './waiting-counts'
 
 /** The tabs of the robots' pages. */
 const PAGES = [
   ['/robots', '任务监控'],
-  ...(may('scan.read') ? [['/robots/recognitions', '识别待确认']] : []),
+  ...(hasPermission('scan.read') ? [['/robots/recognitions', '识别待确认']] : []),
   ['/robots/flows', '流程列表'],
 ]
 const scans = useScansWaiting()

@@ -3,9 +3,9 @@ import { computed, ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import EmptyState from '../../common/EmptyState.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { unwrap } from '../../common/client'
-import { useKeys } from '../../common/keyboard'
-import { useLoad } from '../../common/load'
+import { getDataOrThrow } from '../../common/client'
+import { useKeyboardShortcuts } from '../../common/keyboard'
+import { useLoad } from '../../common/use-load'
 import { bank } from '../client'
 import MissingLabels from './MissingLabels.vue'
 import Screenshot from './Screenshot.vue'
@@ -20,16 +20,16 @@ const {
   data: run,
   error,
   reload,
-  follow,
+  startPolling,
 } = useLoad(() =>
-  unwrap(bank.GET('/api/robots/tasks/{id}', { params: { path: { id: id.value } } })),
+  getDataOrThrow(bank.GET('/api/robots/tasks/{id}', { params: { path: { id: id.value } } })),
 )
 watch(id, () => {
   chosen.value = undefined
   void reload()
 })
 const isOpen = (task?: Task) => !!task && /^(waiting|running|stopping)$/.test(task.state)
-follow(2, () => isOpen(run.value?.task))
+startPolling(2, () => isOpen(run.value?.task))
 
 const task = computed(() => run.value?.task)
 const steps = computed(() => run.value?.steps ?? [])
@@ -67,7 +67,11 @@ const picture = computed(() => {
 })
 const move = (n: number) =>
   (chosen.value = Math.max(0, Math.min(steps.value.length - 1, at.value + n)))
-useKeys({ j: () => move(1), k: () => move(-1), Escape: () => (chosen.value = undefined) })
+useKeyboardShortcuts({
+  j: () => move(1),
+  k: () => move(-1),
+  Escape: () => (chosen.value = undefined),
+})
 
 const failed = ref('')
 const act = async (how: (tasks: number[]) => Promise<unknown>) => {

@@ -1,6 +1,6 @@
 import { ref, type Ref } from 'vue'
-import { unwrap } from '../../common/client'
-import { withoutCode } from '../../common/format'
+import { getDataOrThrow } from '../../common/client'
+import { stripErrorCode } from '../../common/format'
 import { bank } from '../client'
 import type { Schemas } from './labels'
 
@@ -27,8 +27,10 @@ export const useRobotCollection = (): RobotCollectionRequest => {
     isSending.value = true
     refused.value = []
     try {
-      const answer = await unwrap(bank.POST('/api/robots/collect', { body: { contracts, from } }))
-      refused.value = answer.refused.map((row) => ({ ...row, why: withoutCode(row.why) }))
+      const answer = await getDataOrThrow(
+        bank.POST('/api/robots/collect', { body: { contracts, from } }),
+      )
+      refused.value = answer.refused.map((row) => ({ ...row, why: stripErrorCode(row.why) }))
       said.value = [
         answer.asked &&
           `${answer.asked} 份合同已提交机器人采集${answer.begins && `，${answer.begins}`}`,

@@ -1,7 +1,7 @@
 import type { components } from '../../api/bank'
 import type { Tone } from '../../common/StatusBadge.vue'
 import { bank } from '../client'
-import { unwrap } from '../../common/client'
+import { getDataOrThrow } from '../../common/client'
 
 export type Schemas = components['schemas']
 export type Task = Schemas['RobotTask']
@@ -68,6 +68,6 @@ export const contractsOf = (text: string): string[] => [
 ]
 
 export const stopTasks = (tasks?: number[]) =>
-  unwrap(bank.POST('/api/robots/stop', { body: tasks ? { tasks } : {} }))
+  getDataOrThrow(bank.POST('/api/robots/stop', { body: tasks ? { tasks } : {} }))
 export const retryTasks = (tasks: number[]) =>
-  unwrap(bank.POST('/api/robots/again', { body: { tasks } }))
+  getDataOrThrow(bank.POST('/api/robots/again', { body: { tasks } }))

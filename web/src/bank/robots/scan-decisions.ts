@@ -1,5 +1,10 @@
-import { cameBack, queueAction, isPending, type Action } from '../../common/pending-actions'
-import { unwrap } from '../../common/client'
+import {
+  undoneOrRefusedActions,
+  queueAction,
+  hasPendingAction,
+  type UndoableRequest,
+} from '../../common/pending-actions'
+import { getDataOrThrow } from '../../common/client'
 import { bank } from '../client'
 import type { Schemas } from './labels'
 
@@ -15,7 +20,7 @@ export const queueDecision = (
   body: object,
 ): void => {
   const { id, state, record } = paper
-  const act: Action = {
+  const act: UndoableRequest = {
     says,
     name: `${paper.label}，合同 ${paper.contract_no}`,
     page: pageOf(paper),
@@ -31,13 +36,15 @@ export const queueDecision = (
 export const previousInput = (
   paper: Paper,
 ): { fields?: Record<string, string>; reason?: string } => {
-  const act = cameBack.get(pageOf(paper))
+  const act = undoneOrRefusedActions.get(pageOf(paper))
   return act?.before.says.record === paper.record && act.isPersonal ? act.body : {}
 }
 
 /** Returns the page of the next open scan, skipping those whose decision has not been sent yet. */
 export const nextPage = async (): Promise<string> => {
-  const list = await unwrap(bank.GET('/api/recognitions')).catch(() => undefined)
-  const next = list?.recognitions.find((one) => one.state === 'open' && !isPending(pageOf(one)))
+  const list = await getDataOrThrow(bank.GET('/api/recognitions')).catch(() => undefined)
+  const next = list?.recognitions.find(
+    (one) => one.state === 'open' && !hasPendingAction(pageOf(one)),
+  )
   return next ? pageOf(next) : LIST
 }

@@ -1,6 +1,6 @@
 import { computed, onUnmounted, ref, watch, type Ref } from 'vue'
 import { CURRENT_CAPTIONS } from '../../common/client'
-import { may, session } from '../../common/session'
+import { hasPermission, session } from '../../common/session'
 
 const EVERY_MS = 10_000
 const NOTHING = { questions: 0, stopped: 0, scans: 0 }
@@ -8,7 +8,7 @@ const waiting = ref(NOTHING)
 const title = document.title
 
 const refresh = async (): Promise<void> => {
-  if (!may('robot.read')) return
+  if (!hasPermission('robot.read')) return
   const answer = await fetch('/api/robots/waiting', {
     headers: { ...CURRENT_CAPTIONS, 'X-Unattended': '1' },
   }).catch(() => undefined)

@@ -1,7 +1,7 @@
 import { computed, watch, type ComputedRef } from 'vue'
-import { sentTimes } from '../../common/pending-actions'
-import { unwrap } from '../../common/client'
-import { useLoad, type LoadingState } from '../../common/load'
+import { sendAttemptCount } from '../../common/pending-actions'
+import { getDataOrThrow } from '../../common/client'
+import { useLoad, type LoadingState } from '../../common/use-load'
 import { bank } from '../client'
 import { sendAction } from '../ui/send-action'
 import type { Action, Files, Values } from '../ui/types'
@@ -25,7 +25,7 @@ export const printUrl = (suits: SealedSuit[]): string =>
   `/api/seal-prints?references=${suits.map((suit) => suit.reference).join(',')}`
 
 const fetchSeals = (reference?: string) =>
-  unwrap(
+  getDataOrThrow(
     reference
       ? bank.GET('/api/seals/{reference}', { params: { path: { reference } } })
       : bank.GET('/api/seals'),
@@ -43,8 +43,8 @@ export const useSeals = (
   const suits = computed(() => loaded.data.value?.suits ?? [])
   const isCounting = () => suits.value.some((suit) => openPapers(suit).some((p) => !p.pages))
   if (asks === 'follows')
-    loaded.follow(FOLLOW_S, () => isReading(loaded.data.value) || isCounting())
-  watch([reference, sentTimes], loaded.reload)
+    loaded.startPolling(FOLLOW_S, () => isReading(loaded.data.value) || isCounting())
+  watch([reference, sendAttemptCount], loaded.reload)
   return { ...loaded, suits }
 }
 

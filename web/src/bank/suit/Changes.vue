@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { components } from '../../api/bank'
-import { monthDay, yuan } from '../../common/format'
+import { monthDay, formatYuan } from '../../common/format'
 
 /** Lists how the loan's records have changed since the draft, with the old and new values. */
 defineProps<{
@@ -22,7 +22,7 @@ defineProps<{
       <dt>新增记录</dt>
       <dd class="soft">
         <span v-for="r in records" :key="r.id"
-          >{{ monthDay(r.on) }}{{ r.record }}{{ r.amount && ` ${yuan(r.amount)} 元` }}</span
+          >{{ monthDay(r.on) }}{{ r.record }}{{ r.amount && ` ${formatYuan(r.amount)} 元` }}</span
         >
       </dd>
     </div>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { longDate, monthDay, yuan } from '../../common/format'
+import { longDate, monthDay, formatYuan } from '../../common/format'
 import OwedToday from '../loan/OwedToday.vue'
 import { compareWithLedger, lastInterestDay } from './ledger-comparison'
 import type { Page, Step } from './types'
@@ -35,7 +35,8 @@ const parts = computed(() => {
     {
       name: '尚欠本金',
       value: r.principal,
-      says: one && note ? `借款 ${yuan(note.amount)}，已还 ${yuan(paid)}` : '各笔借据合计',
+      says:
+        one && note ? `借款 ${formatYuan(note.amount)}，已还 ${formatYuan(paid)}` : '各笔借据合计',
     },
     { name: '期内利息', value: r.interest, says: '到期前未付清的利息' },
     { name: '罚息', value: r.penalty, says: rate ? `逾期后按年利率 ${rate}%` : '逾期后的利息' },
@@ -74,7 +75,7 @@ const describeStep = (step: Step): string => {
   if (step.kind === 'cost') return step.name ?? ''
   if (step.kind !== 'payment') return ''
   const paid = Object.entries(step.split ?? {}).filter(([, amount]) => amount !== '0.00')
-  return '抵充' + paid.map(([name, amount]) => `${PAID[name]} ${yuan(amount)}`).join('、')
+  return '抵充' + paid.map(([name, amount]) => `${PAID[name]} ${formatYuan(amount)}`).join('、')
 }
 /** Names the loan note (借据) to which a principal step belongs. */
 const loanNoteOf = (step: Step): string =>
@@ -93,7 +94,7 @@ const base = computed(() => props.page.suit?.claim?.notes?.[0]?.day_base ?? 360)
       <div class="total">
         <div>
           <p class="soft">暂计至 {{ longDate(lastInterestDay(page)) }}，{{ when }}欠款合计</p>
-          <p class="figure num">{{ yuan(result.total) }}<small> 元</small></p>
+          <p class="figure num">{{ formatYuan(result.total) }}<small> 元</small></p>
         </div>
         <div class="agree">
           <StatusBadge :tone="books.tone">{{ books.word }}</StatusBadge>
@@ -103,7 +104,7 @@ const base = computed(() => props.page.suit?.claim?.notes?.[0]?.day_base ?? 360)
       <dl class="sums">
         <div v-for="part in parts" :key="part.name">
           <dt>{{ part.name }}</dt>
-          <dd class="num">{{ yuan(part.value) }}</dd>
+          <dd class="num">{{ formatYuan(part.value) }}</dd>
           <dd class="note">{{ part.says }}</dd>
         </div>
       </dl>
@@ -132,7 +133,8 @@ const base = computed(() => props.page.suit?.claim?.notes?.[0]?.day_base ?? 360)
                 </button>
               </th>
               <th class="right num">
-                {{ group.kind === 'payment' ? '−' : '' }}{{ yuan(page.sums[group.kind] ?? '0.00') }}
+                {{ group.kind === 'payment' ? '−' : ''
+                }}{{ formatYuan(page.sums[group.kind] ?? '0.00') }}
               </th>
             </tr>
             <template v-if="!closed.has(group.kind)">
@@ -141,12 +143,12 @@ const base = computed(() => props.page.suit?.claim?.notes?.[0]?.day_base ?? 360)
                   <td class="num">{{ part.from ?? step.date ?? '' }}</td>
                   <td class="num">{{ part.to ?? '' }}</td>
                   <td class="right num">{{ part.days ?? '' }}</td>
-                  <td class="right num">{{ part.base ? yuan(part.base) : '' }}</td>
+                  <td class="right num">{{ part.base ? formatYuan(part.base) : '' }}</td>
                   <td class="right num">{{ part.rate ? `${part.rate}%` : '' }}</td>
                   <td class="soft">
                     <span v-if="part.base" class="num"
-                      >{{ k ? '+ ' : '' }}{{ yuan(part.base) }} × {{ part.rate }}% ÷ {{ base }} ×
-                      {{ part.days }}</span
+                      >{{ k ? '+ ' : '' }}{{ formatYuan(part.base) }} × {{ part.rate }}% ÷
+                      {{ base }} × {{ part.days }}</span
                     >
                     <template v-else>{{ describeStep(step) || loanNoteOf(step) }}</template>
                   </td>
@@ -156,7 +158,7 @@ const base = computed(() => props.page.suit?.claim?.notes?.[0]?.day_base ?? 360)
                     :class="{ joined: rowsOf(step).length > 1 }"
                     :rowspan="rowsOf(step).length"
                   >
-                    {{ yuan(step.amount) }}
+                    {{ formatYuan(step.amount) }}
                     <p v-if="rowsOf(step).length > 1" class="note">
                       {{ rowsOf(step).length }} 行合计
                     </p>
@@ -173,7 +175,7 @@ const base = computed(() => props.page.suit?.claim?.notes?.[0]?.day_base ?? 360)
             result.limit_24?.cut === '0.00' ? '，未超过 24%' : ''
           }}。</template
         >自 {{ monthDay(cutoff) }}起{{
-          page.daily_all ? `每日增加约 ${yuan(page.daily_all)} 元` : '继续计息'
+          page.daily_all ? `每日增加约 ${formatYuan(page.daily_all)} 元` : '继续计息'
         }}，至清偿之日止{{ isFiled ? '（起诉时的请求）' : '' }}。
       </p>
     </template>

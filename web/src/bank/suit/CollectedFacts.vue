@@ -3,9 +3,9 @@ import { computed, watch } from 'vue'
 import type { components } from '../../api/bank'
 import EmptyState from '../../common/EmptyState.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { unwrap } from '../../common/client'
-import { useLoad } from '../../common/load'
-import { may } from '../../common/session'
+import { getDataOrThrow } from '../../common/client'
+import { useLoad } from '../../common/use-load'
+import { hasPermission } from '../../common/session'
 import { bank } from '../client'
 import { useRobotCollection } from '../robots/collecting'
 import { TASK_TONES } from '../robots/labels'
@@ -17,7 +17,8 @@ import SourceScreenshot from './SourceScreenshot.vue'
  */
 const props = defineProps<{ id: string; contract?: string }>()
 const { data, error, reload } = useLoad(
-  () => unwrap(bank.GET('/api/loans/{id}/collected', { params: { path: { id: props.id } } })),
+  () =>
+    getDataOrThrow(bank.GET('/api/loans/{id}/collected', { params: { path: { id: props.id } } })),
   10,
 )
 watch(() => props.id, reload)
@@ -58,7 +59,7 @@ const ask = async () => {
       <header>
         <h2>{{ heading }}</h2>
         <el-button
-          v-if="may('robot.collect') && contract && data.state !== 'running'"
+          v-if="hasPermission('robot.collect') && contract && data.state !== 'running'"
           :loading="isSending"
           @click="ask"
           >{{ data.state === 'none' ? '发起机器人采集' : '重新采集' }}</el-button

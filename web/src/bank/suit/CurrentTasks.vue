@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { queueAction, isPending } from '../../common/pending-actions'
-import { unwrap } from '../../common/client'
-import { withoutCode } from '../../common/format'
+import { queueAction, hasPendingAction } from '../../common/pending-actions'
+import { getDataOrThrow } from '../../common/client'
+import { stripErrorCode } from '../../common/format'
 import { bank } from '../client'
 import { queueSubmission } from '../pending-submission'
 import ActionButtons from '../ui/ActionButtons.vue'
@@ -44,12 +44,12 @@ const draft = async (act: Action) => {
     () => (isDrafting.value = false),
   )
   if (result.outcome !== 'drafted')
-    throw new Error(withoutCode(result.why) || '未能起草，原因见上方提示')
+    throw new Error(stripErrorCode(result.why) || '未能起草，原因见上方提示')
   return result.reference
 }
 const check = async () => {
   const params = { path: { id: id.value } }
-  checked.value = await unwrap(bank.POST('/api/suits/{id}/check', { params, body: {} }))
+  checked.value = await getDataOrThrow(bank.POST('/api/suits/{id}/check', { params, body: {} }))
 }
 
 /**
@@ -65,7 +65,7 @@ const decide = (act: Action, reason = '') => {
   if (act.key === 'file') return queueSubmission({ references: [id.value] }, about)
   const lines = reason.trim().replace(/\s*\n\s*/g, '\n')
   if (new Blob([lines]).size > 500) throw new Error('最多 166 个字：请精简内容。')
-  if (isPending(here.value)) return
+  if (hasPendingAction(here.value)) return
   const body = { act: act.key, version, reason: lines }
   queueAction({ ...about, says: act.name, url: `/api${here.value}/review`, body, isPersonal: true })
 }
@@ -132,11 +132,11 @@ const run = async (act: Action, values: Values, files: Files, demand?: OpenItemD
       @done="emit('done')"
     />
     <p v-if="said" class="soft" role="status">{{ said }}</p>
-    <p v-if="isPending(here)" class="soft">已确认，即将发出。</p>
+    <p v-if="hasPendingAction(here)" class="soft">已确认，即将发出。</p>
     <p v-if="isDrafting" class="soft" role="status">正在整理证据并等待法院共签，通常需要数秒。</p>
     <ActionButtons
       v-if="page.now.acts.length"
-      v-show="!isPending(here)"
+      v-show="!hasPendingAction(here)"
       :key="id"
       :acts="page.now.acts"
       :run="run"

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import Completeness from '../../common/Completeness.vue'
-import { longTime } from '../../common/format'
+import LoanRecordsCompleteness from '../../common/LoanRecordsCompleteness.vue'
+import { longDateTime } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
 import type { Page } from './types'
 
@@ -14,13 +14,13 @@ defineProps<{ records: Page['records']; delivery: Page['delivery'] }>()
 <template>
   <section v-if="records || delivery" class="panel" aria-label="还款记录完整性">
     <h2>还款记录完整性</h2>
-    <Completeness v-if="records" :records="records" />
+    <LoanRecordsCompleteness v-if="records" :records="records" />
     <p v-if="delivery?.fault" role="status">
       <StatusBadge tone="warn" plain>记录未能提交法院</StatusBadge>
       {{ delivery.fault }}（系统自动重试）
     </p>
     <p v-else-if="delivery?.delivered_at" class="note">
-      本行最近一次提交：{{ longTime(delivery.delivered_at) }}。{{
+      本行最近一次提交：{{ longDateTime(delivery.delivered_at) }}。{{
         delivery.next_at ? '裁判前由系统自动更新。' : '已不再提交。'
       }}
     </p>

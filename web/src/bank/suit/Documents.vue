@@ -2,9 +2,9 @@
 import { computed, ref, watch } from 'vue'
 import EmptyState from '../../common/EmptyState.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import Paper from '../../common/Paper.vue'
-import { yuan } from '../../common/format'
-import type { SelectedFact } from '../../common/paper'
+import CourtDocument from '../../common/CourtDocument.vue'
+import { formatYuan } from '../../common/format'
+import type { ClickedDocumentFact } from '../../common/court-document'
 import SaveArchive from './SaveArchive.vue'
 import SealBadge from '../seals/SealBadge.vue'
 import { sealedUrl, useSuitSeals } from '../seals/seals'
@@ -21,7 +21,7 @@ const list = computed(
   () => props.papers?.papers.filter((p) => props.page.reference || p.name !== LIST) ?? [],
 )
 const paper = computed(() => list.value.find((p) => p.name === chosen.value) ?? list.value[0])
-const figure = ref<SelectedFact>()
+const figure = ref<ClickedDocumentFact>()
 const sealOf = useSuitSeals(() => props.page)
 const seal = computed(() => paper.value && sealOf(paper.value.name))
 watch(chosen, () => (figure.value = undefined))
@@ -37,7 +37,7 @@ const marked = computed(() => [
   ...(props.story ?? []).flatMap((mended) => mended.row || []),
 ])
 const id = computed(() => props.page.reference || props.page.id)
-const amountOr = (text: string) => (/^\d+\.\d\d$/.test(text) ? yuan(text) : text)
+const amountOr = (text: string) => (/^\d+\.\d\d$/.test(text) ? formatYuan(text) : text)
 const fileUrl = (name: string) => `/api/suits/${id.value}/papers/${name}`
 const original = (record: string) => `/api/suits/${id.value}/evidence/${record}`
 const itemOf = (number: number) => props.page.evidence[number - 1]
@@ -89,7 +89,7 @@ const nameOf = (number: number) =>
           >打开 PDF<span class="sr">：{{ titleOf(paper.paper) }}（新窗口）</span></a
         >
       </div>
-      <Paper
+      <CourtDocument
         :paper="paper.paper"
         :active="figure?.sources"
         :marked="marked"

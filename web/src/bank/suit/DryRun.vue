@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import StatusBadge, { type Tone } from '../../common/StatusBadge.vue'
-import { yuan } from '../../common/format'
+import { formatYuan } from '../../common/format'
 import type { DryRunResult } from './types'
 
 /** Shows the court's response to a trial submission. Nothing has been filed. */
@@ -24,7 +24,7 @@ const verdict = computed((): { tone: Tone; word: string } => {
     <p>
       <StatusBadge :tone="verdict.tone">{{ verdict.word }}</StatusBadge>
       <span v-if="checked.fee?.amount" class="soft"
-        >&emsp;受理费约 {{ yuan(checked.fee.amount) }} 元</span
+        >&emsp;受理费约 {{ formatYuan(checked.fee.amount) }} 元</span
       >
     </p>
     <ol v-if="checked.errors?.length">

@@ -3,8 +3,13 @@ import { computed, ref } from 'vue'
 import EmptyState from '../../common/EmptyState.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
 import RecordingTimeline from '../../common/RecordingTimeline.vue'
-import { unwrap } from '../../common/client'
-import { axisOf, recordingSentence, recordingLabel, isLate } from '../../common/recording-time'
+import { getDataOrThrow } from '../../common/client'
+import {
+  timelineDateRange,
+  describeRecordingDelay,
+  recordingDelayBadge,
+  isRecordedLate,
+} from '../../common/recording-time'
 import { longDate, monthDay } from '../../common/format'
 import { session } from '../../common/session'
 import { bank } from '../client'
@@ -52,7 +57,7 @@ const items = computed(() =>
   (props.page.reference ? props.page.evidence : []).map((item, i) => ({
     ...item,
     ...props.mendable?.[i],
-    words: item.fixing && recordingLabel(item.fixing),
+    words: item.fixing && recordingDelayBadge(item.fixing),
     number: i + 1,
     name: list.value[i]?.cells[1] ?? item.kind,
     proves: list.value[i]?.cells[3] ?? '',
@@ -60,10 +65,12 @@ const items = computed(() =>
   })),
 )
 const wrong = computed(() => items.value.filter((item) => !item.is_intact))
-const late = computed(() => items.value.filter((item) => item.fixing && isLate(item.fixing)).length)
+const late = computed(
+  () => items.value.filter((item) => item.fixing && isRecordedLate(item.fixing)).length,
+)
 const isAtOnce = computed(() => items.value.every((item) => item.words?.tone === 'ok'))
 const axis = computed(() =>
-  axisOf(
+  timelineDateRange(
     items.value.map((item) => item.fixing),
     session.value?.today ?? '',
   ),
@@ -76,7 +83,7 @@ const verify = async () => {
   error.value = ''
   try {
     const path = { id: props.page.reference }
-    const { evidence } = await unwrap(
+    const { evidence } = await getDataOrThrow(
       bank.POST('/api/suits/{id}/verify', { params: { path }, body: {} }),
     )
     again.value = Object.fromEntries(evidence.map((item) => [fileOf(item), item]))
@@ -153,7 +160,7 @@ const original = (file: string) => `/api/suits/${props.page.reference}/evidence/
                   <StatusBadge :tone="item.words.tone" plain>{{ item.words.short }}</StatusBadge>
                   <RecordingTimeline :of="item.fixing" v-bind="axis" />
                   <span v-if="item.words.tone !== 'ok'" class="note">{{
-                    recordingSentence(item.fixing)
+                    describeRecordingDelay(item.fixing)
                   }}</span>
                 </template>
               </td>

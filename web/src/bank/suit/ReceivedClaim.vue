@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { yuan } from '../../common/format'
+import { formatYuan } from '../../common/format'
 import type { Page } from './types'
 
 /** For a suit whose draft was lost in a restore: shows the claim as the court received it. */
@@ -21,12 +21,12 @@ const parts = computed(() => {
 <template>
   <section class="panel taken">
     <p class="soft">法院所收申请载明的欠款合计</p>
-    <p v-if="page.total" class="figure num">{{ yuan(page.total) }}<small> 元</small></p>
+    <p v-if="page.total" class="figure num">{{ formatYuan(page.total) }}<small> 元</small></p>
     <p v-else class="figure">金额不明</p>
     <dl>
       <template v-for="[name, amount] in parts" :key="name">
         <dt>{{ name }}</dt>
-        <dd class="num">{{ yuan(amount) }}</dd>
+        <dd class="num">{{ formatYuan(amount) }}</dd>
       </template>
     </dl>
     <p class="note">

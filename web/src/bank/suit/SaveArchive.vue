@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { saveResponse } from '../../common/client'
+import { downloadResponseAsFile } from '../../common/client'
 
 const props = defineProps<{ reference: string }>()
 const isBusy = ref(false)
@@ -8,7 +8,7 @@ const refusal = ref('')
 const save = async () => {
   isBusy.value = true
   refusal.value = ''
-  await saveResponse(
+  await downloadResponseAsFile(
     `/api/suits/${props.reference}/archive`,
     {},
     `案件材料-${props.reference}.zip`,

@@ -2,9 +2,9 @@
 import { computed, watch } from 'vue'
 import EmptyState from '../../common/EmptyState.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { unwrap } from '../../common/client'
-import { longDate, yuan } from '../../common/format'
-import { useLoad } from '../../common/load'
+import { getDataOrThrow } from '../../common/client'
+import { longDate, formatYuan } from '../../common/format'
+import { useLoad } from '../../common/use-load'
 import { bank } from '../client'
 import ActionButtons from '../ui/ActionButtons.vue'
 import DeadlineBadge from '../ui/DeadlineBadge.vue'
@@ -18,7 +18,7 @@ import type { Action, Values } from '../ui/types'
 const props = defineProps<{ loan: string; seen?: unknown }>()
 const emit = defineEmits<{ changed: [] }>()
 const { data, error, reload } = useLoad(() =>
-  unwrap(bank.GET('/api/settlements/{id}', { params: { path: { id: props.loan } } })),
+  getDataOrThrow(bank.GET('/api/settlements/{id}', { params: { path: { id: props.loan } } })),
 )
 watch(() => props.seen, reload)
 
@@ -56,10 +56,10 @@ const run = async (act: Action, values: Values) => {
           <StatusBadge :tone="data.tone">{{ data.state }}</StatusBadge>
           <DeadlineBadge v-if="data.terms.offer" :on="data.terms.offer.answer_by" long />
           <span v-if="data.remainder" class="soft num push"
-            >待减免 {{ yuan(data.remainder) }} 元</span
+            >待减免 {{ formatYuan(data.remainder) }} 元</span
           >
           <span v-else-if="data.owed" class="soft num push"
-            >{{ isRunning ? '违约后应还' : '当前欠款' }} {{ yuan(data.owed) }} 元</span
+            >{{ isRunning ? '违约后应还' : '当前欠款' }} {{ formatYuan(data.owed) }} 元</span
           >
         </div>
         <div class="part stack">
@@ -87,15 +87,15 @@ const run = async (act: Action, values: Values) => {
             <tr v-for="(part, i) in plan.instalments" :key="part.on">
               <th scope="row" class="num">{{ i + 1 }}</th>
               <td class="num">{{ longDate(part.on) }}</td>
-              <td class="right num">{{ yuan(part.amount) }}</td>
+              <td class="right num">{{ formatYuan(part.amount) }}</td>
               <td v-if="plan.paid" class="right num">
-                {{ part.left === '0.00' ? '已还' : `待还 ${yuan(part.left)}` }}
+                {{ part.left === '0.00' ? '已还' : `待还 ${formatYuan(part.left)}` }}
               </td>
             </tr>
             <tr class="sum">
-              <th scope="row" colspan="2">合计（提出时欠款 {{ yuan(plan.owed) }} 元）</th>
-              <td class="right num">{{ yuan(plan.sum) }}</td>
-              <td v-if="plan.paid" class="right num">已还 {{ yuan(plan.paid) }}</td>
+              <th scope="row" colspan="2">合计（提出时欠款 {{ formatYuan(plan.owed) }} 元）</th>
+              <td class="right num">{{ formatYuan(plan.sum) }}</td>
+              <td v-if="plan.paid" class="right num">已还 {{ formatYuan(plan.paid) }}</td>
             </tr>
           </tbody>
         </table>

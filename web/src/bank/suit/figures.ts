@@ -1,5 +1,5 @@
-import type { SelectedFact } from '../../common/paper'
-import { yuan } from '../../common/format'
+import type { ClickedDocumentFact } from '../../common/court-document'
+import { formatYuan } from '../../common/format'
 import type { Page, FigureSource, Step } from './types'
 
 /** The origin of a figure in a court document, as shown to the user. */
@@ -46,7 +46,7 @@ const KINDS = ['interest', 'penalty', 'compound'] as const
 const formulaOf = (pointers: string, page: Page): string[] => {
   const result = page.suit?.result
   if (!result) return []
-  const line = (step: Step) => `${step.formula ?? ''} = ${yuan(step.amount)} 元`
+  const line = (step: Step) => `${step.formula ?? ''} = ${formatYuan(step.amount)} 元`
   const single = /^\/result\/steps\/(\d+)\//.exec(pointers)
   if (single) {
     const step = result.steps[+single[1]!]
@@ -54,8 +54,8 @@ const formulaOf = (pointers: string, page: Page): string[] => {
   }
   if (pointers === '/result/total')
     return [
-      `本金 ${yuan(result.principal)} + 期内利息 ${yuan(result.interest)} + 罚息 ${yuan(result.penalty)}` +
-        ` + 复利 ${yuan(result.compound)} + 费用 ${yuan(result.costs)}`,
+      `本金 ${formatYuan(result.principal)} + 期内利息 ${formatYuan(result.interest)} + 罚息 ${formatYuan(result.penalty)}` +
+        ` + 复利 ${formatYuan(result.compound)} + 费用 ${formatYuan(result.costs)}`,
     ]
   const kinds = KINDS.filter((kind) => pointers.split(' ').includes(`/result/${kind}`))
   return result.steps.filter((step) => kinds.some((kind) => kind === step.kind)).map(line)
@@ -72,7 +72,7 @@ const describeSources = (pointers: string): string => {
 }
 
 export const originOf = (
-  figure: SelectedFact,
+  figure: ClickedDocumentFact,
   page: Page,
   sources: Record<string, FigureSource>,
 ): Origin => {

@@ -1,5 +1,5 @@
 import type { Tone } from '../../common/StatusBadge.vue'
-import { longDate, yuan } from '../../common/format'
+import { longDate, formatYuan } from '../../common/format'
 import type { Page } from './types'
 
 const dayInBeijing = (at: string): string =>
@@ -23,7 +23,7 @@ export const compareWithLedger = (page: Page): { tone: Tone; word: string; notes
   if (differing.length) {
     const decision = finding?.decision
     const notes = differing.map(
-      (b) => `借据 ${b.note}：核心系统 ${yuan(b.own)}，按合同计算 ${yuan(b.ours)}`,
+      (b) => `借据 ${b.note}：核心系统 ${formatYuan(b.own)}，按合同计算 ${formatYuan(b.ours)}`,
     )
     if (decision) notes.push(`选定按合同计算：${decision}`)
     return { tone: 'warn', word: '本金与核心系统不一致', notes }

@@ -1,5 +1,5 @@
 import type { components, paths } from '../../api/bank'
-import { piecesOf, type CourtPaper } from '../../common/paper'
+import { splitCellIntoSegments, type CourtDocumentData } from '../../common/court-document'
 import type { Tone } from '../../common/StatusBadge.vue'
 
 type Schemas = components['schemas']
@@ -20,7 +20,7 @@ export type CustomTextSection = Schemas['OwnPart']
 export type FigureSource = Schemas['FigureSource']
 export type Step = Schemas['ClaimResult']['steps'][number]
 export interface Papers {
-  papers: { name: string; paper: CourtPaper }[]
+  papers: { name: string; paper: CourtDocumentData }[]
   sources: Record<string, FigureSource>
 }
 
@@ -37,11 +37,12 @@ const AGENT_NAME = /^\/plaintiff\/agents\/\d+\/name$/
  * Returns a court document's title, which is in the first row for a letter or the complaint. Each
  * agent has a separate power of attorney, whose title therefore includes the agent's name.
  */
-export const titleOf = (paper: CourtPaper): string => {
+export const titleOf = (paper: CourtDocumentData): string => {
   const row = paper.rows[0]
   const first = row?.cells ?? []
   const title = paper.title || (first[0] === 'T1' ? first[2] : first[0]) || ''
-  const agent = row && piecesOf(row, 1).find((piece) => AGENT_NAME.test(piece.sources ?? ''))?.text
+  const agent =
+    row && splitCellIntoSegments(row, 1).find((piece) => AGENT_NAME.test(piece.sources ?? ''))?.text
   return agent ? `${title}（${agent}）` : title
 }
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { STAGES } from '../../common/states'
+import { STAGES } from '../../common/case-states'
 import OfficerFilter from '../officers/OfficerFilter.vue'
 import { ANY_STAGE, VIEWS, type Filter, type Row } from './rows'
 

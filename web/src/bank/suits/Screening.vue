@@ -2,9 +2,9 @@
 import { computed, reactive } from 'vue'
 import EmptyState from '../../common/EmptyState.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { unwrap } from '../../common/client'
-import { useLoad } from '../../common/load'
-import { may } from '../../common/session'
+import { getDataOrThrow } from '../../common/client'
+import { useLoad } from '../../common/use-load'
+import { hasPermission } from '../../common/session'
 import { bank } from '../client'
 import { drafting } from './drafting'
 
@@ -16,7 +16,7 @@ const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ draft: [decisions: Record<string, string>] }>()
 
 const { data, error, reload } = useLoad(() =>
-  unwrap(bank.GET('/api/loans/{id}', { params: { path: { id: props.id } } })),
+  getDataOrThrow(bank.GET('/api/loans/{id}', { params: { path: { id: props.id } } })),
 )
 const resultsOfGrade = (grade: string) =>
   data.value?.findings.filter((f) => f.grade === grade) ?? []
@@ -64,7 +64,7 @@ const unchecked = computed(() => {
             >前往更正</RouterLink
           >
           <el-input
-            v-if="canDecide && may('suit.draft') && finding.grade === 'stop'"
+            v-if="canDecide && hasPermission('suit.draft') && finding.grade === 'stop'"
             v-model="reasons[finding.code]"
             size="small"
             maxlength="200"
@@ -72,7 +72,7 @@ const unchecked = computed(() => {
             :aria-label="`${finding.reason}：继续起诉的理由`"
           />
         </li>
-        <li v-if="canDecide && may('suit.draft')">
+        <li v-if="canDecide && hasPermission('suit.draft')">
           <el-button
             type="primary"
             size="small"

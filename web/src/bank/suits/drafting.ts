@@ -1,7 +1,7 @@
 import { reactive } from 'vue'
 import type { components } from '../../api/bank'
-import { unwrap } from '../../common/client'
-import { withoutCode } from '../../common/format'
+import { getDataOrThrow } from '../../common/client'
+import { stripErrorCode } from '../../common/format'
 import { bank } from '../client'
 import { whenCosigned } from '../suit/cosigning'
 import type { Loan } from './rows'
@@ -31,7 +31,7 @@ const GROUP = 10
 const outcomeOf = (loan: Loan, row?: components['schemas']['DraftResult']): Drafted => {
   if (!row) return { loan, outcome: 'stopped', why: '已无逾期未还款项' }
   const stop = row.findings?.find((finding) => finding.grade === 'stop')
-  const why = row.outcome === 'drafted' ? '' : (stop?.words ?? withoutCode(row.why))
+  const why = row.outcome === 'drafted' ? '' : (stop?.words ?? stripErrorCode(row.why))
   return { loan, outcome: row.outcome, why, reference: row.reference }
 }
 
@@ -40,7 +40,9 @@ const draftWhenSigned = async (ids: string[], decisions?: Record<string, string>
   const done: components['schemas']['DraftResult'][] = []
   let loans = ids
   await whenCosigned(ids.join(' '), async () => {
-    const { drafts } = await unwrap(bank.POST('/api/drafts', { body: { loans, decisions } }))
+    const { drafts } = await getDataOrThrow(
+      bank.POST('/api/drafts', { body: { loans, decisions } }),
+    )
     done.push(...drafts.filter((row) => !row.waits))
     loans = drafts.filter((row) => row.waits).map((row) => row.id)
     drafting.isWaiting = loans.length > 0

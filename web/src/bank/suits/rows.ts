@@ -1,7 +1,13 @@
 import type { components } from '../../api/bank'
 import type { Tone } from '../../common/StatusBadge.vue'
-import { daysBetween, yuan } from '../../common/format'
-import { hasEnded, isBeforeNumber, isOver, isWonAndUnpaid, stateOf } from '../../common/states'
+import { daysBetween, formatYuan } from '../../common/format'
+import {
+  hasCaseEnded,
+  hasNoCaseNumberYet,
+  isFilingFinished,
+  isSuitWonButUnpaid,
+  suitStateBadge,
+} from '../../common/case-states'
 import { usualVariants } from './character-variants'
 
 type Schemas = components['schemas']
@@ -75,7 +81,8 @@ export const rowOfLoan = (loan: Loan): Row => ({
  * has ended.
  */
 const recordsChangedNote = (suit: Suit): string | undefined => {
-  if (!suit.is_changed || suit.state === 'dropped' || isOver(suit.filed?.stage)) return undefined
+  if (!suit.is_changed || suit.state === 'dropped' || isFilingFinished(suit.filed?.stage))
+    return undefined
   return `${suit.filed?.case_number ?? suit.reference}，${suit.filed ? '记录有变更' : '不能复核和提交'}`
 }
 
@@ -84,9 +91,9 @@ const recordsChangedNote = (suit: Suit): string | undefined => {
  * because the bank can no longer collect it.
  */
 const viewOfSuit = ({ state, progress, owed }: Suit): SuitListTab => {
-  if (state === 'dropped' || hasEnded(progress)) return 'ended'
-  if (isWonAndUnpaid(progress)) return owed?.is_sold && !owed.total ? 'ended' : 'unpaid'
-  return isBeforeNumber(progress) ? 'filing' : 'trial'
+  if (state === 'dropped' || hasCaseEnded(progress)) return 'ended'
+  if (isSuitWonButUnpaid(progress)) return owed?.is_sold && !owed.total ? 'ended' : 'unpaid'
+  return hasNoCaseNumberYet(progress) ? 'filing' : 'trial'
 }
 
 export const rowOfSuit = (suit: Suit): Row => {
@@ -100,7 +107,7 @@ export const rowOfSuit = (suit: Suit): Row => {
     since: suit.overdue_since,
     expiry: suit.state === 'dropped' ? undefined : suit.expiry,
     view: viewOfSuit(suit),
-    state: stateOf(suit) ?? { word: suit.label, tone: TONES[suit.state] ?? 'wait' },
+    state: suitStateBadge(suit) ?? { word: suit.label, tone: TONES[suit.state] ?? 'wait' },
     reason:
       recordsChangedNote(suit) ??
       suit.filed?.case_number ??
@@ -113,7 +120,7 @@ export const sumText = (amounts: (string | null | undefined)[]): string => {
   const known = amounts.filter((amount): amount is string => !!amount)
   if (!known.length) return '金额不明'
   const unknown = amounts.length - known.length
-  return `${yuan(sumOf(known))} 元${unknown ? `（另有 ${unknown} 件金额不明）` : ''}`
+  return `${formatYuan(sumOf(known))} 元${unknown ? `（另有 ${unknown} 件金额不明）` : ''}`
 }
 
 /** The value of the stage filter that selects every suit and no loan. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, watch } from 'vue'
-import { unwrap } from '../../common/client'
-import { useLoad } from '../../common/load'
+import { getDataOrThrow } from '../../common/client'
+import { useLoad } from '../../common/use-load'
 import { bank } from '../client'
 import type { AssigneeFilter } from '../today'
 
@@ -13,7 +13,7 @@ const props = defineProps<{ duty: string; whose: AssigneeFilter; owner?: number 
 const emit = defineEmits<{ done: [says: string]; close: [] }>()
 const selection = () => ({ key: props.duty, duties: props.whose })
 const { data: found, error } = useLoad(() =>
-  unwrap(bank.GET('/api/today/colleagues', { params: { query: selection() } })),
+  getDataOrThrow(bank.GET('/api/today/colleagues', { params: { query: selection() } })),
 )
 const takers = computed(() => found.value?.colleagues.filter(({ id }) => id !== props.owner))
 const to = ref<number | ''>('')
@@ -26,7 +26,7 @@ const send = async () => {
   isSending.value = true
   try {
     const body = { ...selection(), to: to.value }
-    emit('done', (await unwrap(bank.POST('/api/today/hand', { body }))).says)
+    emit('done', (await getDataOrThrow(bank.POST('/api/today/hand', { body }))).says)
   } catch (refused) {
     error.value = (refused as Error).message
   } finally {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { daysBetween, yuan } from '../../common/format'
+import { daysBetween, formatYuan } from '../../common/format'
 import { session } from '../../common/session'
 import DeadlineBadge from '../ui/DeadlineBadge.vue'
 import { day } from '../ui/day'
@@ -81,7 +81,7 @@ const look = computed(() => (props.duty.group === 'due' && !props.isMember ? 'pr
       <span class="sum num">
         <template v-if="duty.amount">
           <span class="note label">{{ duty.amount_label }}</span>
-          {{ yuan(duty.amount) }} 元
+          {{ formatYuan(duty.amount) }} 元
         </template>
       </span>
       <RouterLink v-if="duty.to" v-slot="{ href, navigate }" :to="duty.to" custom>

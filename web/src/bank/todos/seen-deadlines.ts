@@ -1,6 +1,6 @@
 import { onMounted, onUnmounted, watch } from 'vue'
-import { unwrap } from '../../common/client'
-import type { LoadingState } from '../../common/load'
+import { getDataOrThrow } from '../../common/client'
+import type { LoadingState } from '../../common/use-load'
 import { bank } from '../client'
 import type { Today } from '../today'
 
@@ -23,7 +23,7 @@ export const useSeenDeadlines = ({ data, error }: LoadingState<Today>): (() => v
     try {
       for (let at = 0; at < rows.length; at += KEYS_AT_ONCE) {
         const keys = rows.slice(at, at + KEYS_AT_ONCE).map((row) => row.key)
-        await unwrap(bank.POST('/api/today/seen', { body: { keys } }))
+        await getDataOrThrow(bank.POST('/api/today/seen', { body: { keys } }))
       }
     } catch {
       told = '' // the next interaction retries

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import StatusBadge, { type Tone } from '../../common/StatusBadge.vue'
-import { daysBetween, daysLeftText, weekday } from '../../common/format'
+import { daysBetween, daysLeftText, chineseWeekday } from '../../common/format'
 import { session } from '../../common/session'
 import { day } from './day'
 
@@ -14,7 +14,7 @@ const says = computed(() => {
   if (days.value === 0) return props.short ? '今天' : '今日 24:00 前'
   if (props.short) return day(props.on)
   if (props.long) return `${day(props.on)}，${daysLeftText(session.value!.today, props.on)}`
-  return days.value > 14 ? day(props.on) : `${day(props.on)} 周${weekday(props.on)}`
+  return days.value > 14 ? day(props.on) : `${day(props.on)} 周${chineseWeekday(props.on)}`
 })
 </script>
 

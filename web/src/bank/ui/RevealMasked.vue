@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { onUnmounted, ref } from 'vue'
 import type { components } from '../../api/bank'
-import { unwrap } from '../../common/client'
-import { may } from '../../common/session'
+import { getDataOrThrow } from '../../common/client'
+import { hasPermission } from '../../common/session'
 import { bank } from '../client'
 
 /** Shows one masked field in full for a minute, after asking why. */
@@ -22,7 +22,9 @@ const reveal = async (reason?: string) => {
   isAsking.value = false
   error.value = ''
   try {
-    text.value = (await unwrap(bank.POST('/api/reveal', { body: { ...props.field, reason } }))).text
+    text.value = (
+      await getDataOrThrow(bank.POST('/api/reveal', { body: { ...props.field, reason } }))
+    ).text
     timer = window.setTimeout(() => (text.value = ''), SHOWN_MS)
   } catch (refusal) {
     error.value = (refusal as Error).message
@@ -32,7 +34,7 @@ onUnmounted(() => clearTimeout(timer))
 </script>
 
 <template>
-  <span v-if="may('reveal')" class="reveal no-print">
+  <span v-if="hasPermission('reveal')" class="reveal no-print">
     <b v-if="text" role="status">{{ text }}</b>
     <span v-else-if="isAsking" role="group" aria-label="查看理由">
       查看理由：

@@ -1,10 +1,12 @@
 <script setup lang="ts">
-import { useKeys } from '../../common/keyboard'
+import { useKeyboardShortcuts } from '../../common/keyboard'
 
 /** Tabs that switch between a few views. The keys 1, 2, 3 … select them. */
 const props = defineProps<{ views: { key: string; name: string; n?: number }[]; label: string }>()
 const at = defineModel<string>({ required: true })
-useKeys(Object.fromEntries(props.views.map((view, i) => [`${i + 1}`, () => (at.value = view.key)])))
+useKeyboardShortcuts(
+  Object.fromEntries(props.views.map((view, i) => [`${i + 1}`, () => (at.value = view.key)])),
+)
 </script>
 
 <template>

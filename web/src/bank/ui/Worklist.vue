@@ -1,9 +1,9 @@
 <script setup lang="ts" generic="T extends Item">
 import { computed, ref, watch } from 'vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { useKeys } from '../../common/keyboard'
-import ListOutput from '../../common/ListOutput.vue'
-import type { Column } from '../../common/list-output'
+import { useKeyboardShortcuts } from '../../common/keyboard'
+import ListExportButtons from '../../common/ListExportButtons.vue'
+import type { ExportColumn } from '../../common/list-export'
 import DeadlineBadge from './DeadlineBadge.vue'
 import type { Group, Item } from './types'
 
@@ -39,7 +39,7 @@ watch(
 )
 const toggle = (name: string) =>
   unfolded.value.has(name) ? unfolded.value.delete(name) : unfolded.value.add(name)
-useKeys({ j: () => move(1), k: () => move(-1) })
+useKeyboardShortcuts({ j: () => move(1), k: () => move(-1) })
 defineExpose({ move })
 
 type GroupedItem = Item & { group: string }
@@ -47,7 +47,7 @@ const fetchRows = async (): Promise<GroupedItem[]> => {
   const groups: Group[] = props.fetchAll ? await props.fetchAll() : props.groups
   return groups.flatMap(({ name, items }) => items.map((one) => ({ ...one, group: name })))
 }
-const COLUMNS: Column<GroupedItem>[] = [
+const COLUMNS: ExportColumn<GroupedItem>[] = [
   ['分组', (one) => one.group],
   ['名称', (one) => one.title],
   ['编号', (one) => one.number],
@@ -57,7 +57,7 @@ const COLUMNS: Column<GroupedItem>[] = [
   ['备注', (one) => one.when],
   ['处理人', (one) => one.who],
 ]
-const AMOUNT: Column<GroupedItem> = ['金额（元）', (one) => one.amount, 'money']
+const AMOUNT: ExportColumn<GroupedItem> = ['金额（元）', (one) => one.amount, 'money']
 </script>
 
 <template>
@@ -102,7 +102,7 @@ const AMOUNT: Column<GroupedItem> = ['金额（元）', (one) => one.amount, 'mo
           </li>
         </ul>
       </section>
-      <ListOutput
+      <ListExportButtons
         :rows="fetchRows"
         :columns="all.some((one) => one.amount) ? [...COLUMNS, AMOUNT] : COLUMNS"
         class="in-panel"

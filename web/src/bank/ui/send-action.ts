@@ -1,7 +1,7 @@
 import { postForm, postJson } from '../../common/client'
 import type { Action, Files, Values } from './types'
 
-/** Posts an action to `url`, as JSON or as a multipart form if it has files. Throws a Refusal. */
+/** Posts an action to `url`, as JSON or as a multipart form if it has files. Throws an ApiError. */
 export const sendAction = async <Answer = { says?: string }>(
   url: string,
   act: Action,

@@ -21,6 +21,7 @@ const hasFlexGap = (): boolean => {
   box.remove()
   return has
 }
-if (!hasFlexGap()) void import('./flex-gap').then(({ keepGaps }) => keepGaps())
+if (!hasFlexGap())
+  void import('./flex-gap').then(({ installFlexGapPolyfill }) => installFlexGapPolyfill())
 
 export {}

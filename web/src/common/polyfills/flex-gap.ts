@@ -1,12 +1,12 @@
 /**
  * Emulates `gap` between flex items with margins. The margins are set at run time and not by the
- * build, because no selector can match an item that is next to plain text.
+ * build, because no CSS selector can match an item that is next to plain text.
  */
 
 type MarginSide = 'marginLeft' | 'marginRight' | 'marginTop'
-type Margin = { item: HTMLElement; side: MarginSide; size: number; before: string }
+type GapMargin = { item: HTMLElement; side: MarginSide; size: number; originalValue: string }
 
-const isItem = (node: Node): boolean => {
+const isFlexItem = (node: Node): boolean => {
   if (!(node instanceof Element))
     return node.nodeType === Node.TEXT_NODE && !!node.nodeValue?.trim()
   const { display, position } = getComputedStyle(node)
@@ -14,46 +14,46 @@ const isItem = (node: Node): boolean => {
 }
 
 /** Returns the margin to set, or none if the existing margin (such as `auto`) is wide enough. */
-const marginOf = (node: Node | undefined, side: MarginSide, gap: string): Margin[] => {
+const marginNeededForGap = (node: Node | undefined, side: MarginSide, gap: string): GapMargin[] => {
   if (!(node instanceof Element)) return []
   const [item, size] = [node as HTMLElement, parseFloat(gap)]
   const isNeeded = parseFloat(getComputedStyle(item)[side]) < size
-  return isNeeded ? [{ item, side, size, before: item.style[side] }] : []
+  return isNeeded ? [{ item, side, size, originalValue: item.style[side] }] : []
 }
 
-const marginsIn = (box: Element): Margin[] => {
-  const { display, flexDirection, flexWrap, columnGap, rowGap } = getComputedStyle(box)
+const gapMarginsOfChildren = (container: Element): GapMargin[] => {
+  const { display, flexDirection, flexWrap, columnGap, rowGap } = getComputedStyle(container)
   if (!display.endsWith('flex') || !(parseFloat(columnGap) || parseFloat(rowGap))) return []
-  const items = [...box.childNodes].filter(isItem)
+  const items = [...container.childNodes].filter(isFlexItem)
   const top = items.find((item) => item instanceof Element)?.getBoundingClientRect().bottom ?? 0
   return items.slice(1).flatMap((item, i) => {
-    if (flexDirection === 'column') return marginOf(item, 'marginTop', rowGap)
+    if (flexDirection === 'column') return marginNeededForGap(item, 'marginTop', rowGap)
     const isBelow =
       flexWrap === 'wrap' && item instanceof Element && item.getBoundingClientRect().top >= top
     const beside =
       items[i] instanceof Element
-        ? marginOf(items[i], 'marginRight', columnGap)
-        : marginOf(item, 'marginLeft', columnGap)
-    return isBelow ? [...beside, ...marginOf(item, 'marginTop', rowGap)] : beside
+        ? marginNeededForGap(items[i], 'marginRight', columnGap)
+        : marginNeededForGap(item, 'marginLeft', columnGap)
+    return isBelow ? [...beside, ...marginNeededForGap(item, 'marginTop', rowGap)] : beside
   })
 }
 
-export const keepGaps = (): void => {
-  let margins: Margin[] = []
+export const installFlexGapPolyfill = (): void => {
+  let margins: GapMargin[] = []
   let isDue = false
   // Reads all sizes before it writes any margin, so that the page is laid out only twice.
-  const mend = () => {
+  const updateMargins = () => {
     isDue = false
-    for (const { item, side, before } of margins) item.style[side] = before
-    margins = [...document.body.querySelectorAll('*')].flatMap(marginsIn)
+    for (const { item, side, originalValue } of margins) item.style[side] = originalValue
+    margins = [...document.body.querySelectorAll('*')].flatMap(gapMarginsOfChildren)
     for (const { item, side, size } of margins) item.style[side] = `${size}px`
   }
-  const mendSoon = () => {
-    if (!isDue) requestAnimationFrame(mend)
+  const scheduleUpdate = () => {
+    if (!isDue) requestAnimationFrame(updateMargins)
     isDue = true
   }
   const changes = { childList: true, subtree: true, attributeFilter: ['class', 'open', 'hidden'] }
-  new MutationObserver(mendSoon).observe(document.body, changes)
-  addEventListener('resize', mendSoon)
-  mendSoon()
+  new MutationObserver(scheduleUpdate).observe(document.body, changes)
+  addEventListener('resize', scheduleUpdate)
+  scheduleUpdate()
 }

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, watch } from 'vue'
-import { sentTimes } from '../../common/pending-actions'
+import { sendAttemptCount } from '../../common/pending-actions'
 import EmptyState from '../../common/EmptyState.vue'
-import { unwrap } from '../../common/client'
-import { longDate, yuan } from '../../common/format'
-import { useLoad } from '../../common/load'
-import ListOutput from '../../common/ListOutput.vue'
-import type { Column } from '../../common/list-output'
+import { getDataOrThrow } from '../../common/client'
+import { longDate, formatYuan } from '../../common/format'
+import { useLoad } from '../../common/use-load'
+import ListExportButtons from '../../common/ListExportButtons.vue'
+import type { ExportColumn } from '../../common/list-export'
 import { casePagePath } from '../cases/cases'
 import { court } from '../client'
 import { nameOf } from '../filings/queue'
@@ -16,14 +16,14 @@ import { markAppealed } from './appealed-cases'
 const props = defineProps<{ sought?: string }>()
 const found = defineModel<number>('found')
 const ask = (rows?: 'all') =>
-  unwrap(
+  getDataOrThrow(
     court.POST('/api/appeals/find', {
       params: { query: { rows } },
       body: { q: props.sought ?? '' },
     }),
   )
 const { data, error, isLoading, reload } = useLoad(() => ask(), 60)
-watch([() => props.sought, sentTimes], reload)
+watch([() => props.sought, sendAttemptCount], reload)
 watch(data, (now) => (found.value = now ? now.open.total + now.done.total : 0))
 const GROUPS = [
   ['open', '在办'],
@@ -37,7 +37,7 @@ const fetchAll = async () => {
   const all = await ask('all')
   return GROUPS.flatMap(([key]) => all[key].rows)
 }
-const COLUMNS: Column<Awaited<ReturnType<typeof fetchAll>>[number]>[] = [
+const COLUMNS: ExportColumn<Awaited<ReturnType<typeof fetchAll>>[number]>[] = [
   ['报送日期', (one) => one.sent_on, 'date'],
   ['状态', (one) => one.next],
   ['一审法院', (one) => one.court],
@@ -55,7 +55,7 @@ const COLUMNS: Column<Awaited<ReturnType<typeof fetchAll>>[number]>[] = [
   >
   <template v-if="!sought">
     <EmptyState v-if="!data && isLoading" kind="loading" />
-    <ListOutput
+    <ListExportButtons
       v-if="groups.length"
       name="二审案件"
       :rows="fetchAll"
@@ -84,7 +84,7 @@ const COLUMNS: Column<Awaited<ReturnType<typeof fetchAll>>[number]>[] = [
           {{ one.plaintiff }} 诉 {{ nameOf(one.defendants) }}
           <p class="soft">
             <span v-if="one.appellants.length">上诉人 {{ one.appellants.join('、') }}</span>
-            <span v-if="one.amount" class="num">标的额 {{ yuan(one.amount) }} 元</span>
+            <span v-if="one.amount" class="num">标的额 {{ formatYuan(one.amount) }} 元</span>
           </p>
         </td>
         <td>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { sentTimes } from '../../common/pending-actions'
+import { sendAttemptCount } from '../../common/pending-actions'
 import { postForm, postJson } from '../../common/client'
 import { longDate } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
@@ -24,7 +24,7 @@ const decide = (granted: boolean) =>
       form.append('paper/1', file.value)
       await postForm(`/api/with-files${defendantsAt(one)}/${late.place}`, form)
     } else await postJson(ordersAt(one, late), order)
-    sentTimes.value++
+    sendAttemptCount.value++
   })
 </script>
 

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, shallowRef, watch } from 'vue'
-import { sentTimes } from '../../common/pending-actions'
-import { unwrap } from '../../common/client'
-import { dayOf, daysLeftText } from '../../common/format'
-import { useLoad } from '../../common/load'
+import { sendAttemptCount } from '../../common/pending-actions'
+import { getDataOrThrow } from '../../common/client'
+import { formatDateWithYearIfFar, daysLeftText } from '../../common/format'
+import { useLoad } from '../../common/use-load'
 import StatusBadge, { type Tone } from '../../common/StatusBadge.vue'
 import { session } from '../../common/session'
 import {
@@ -24,11 +24,11 @@ import UnconfirmedDownloads from './UnconfirmedDownloads.vue'
 const props = defineProps<{ organisation: string; reference: string; isAbove?: boolean }>()
 const ROUTE = '/api/cases/{organisation}/{reference}/files'
 const params = () => ({ path: { organisation: props.organisation, reference: props.reference } })
-const { data, error, reload, follow } = useLoad(
-  () => unwrap(court.GET(ROUTE, { params: params() })),
+const { data, error, reload, startPolling } = useLoad(
+  () => getDataOrThrow(court.GET(ROUTE, { params: params() })),
   30,
 )
-watch(sentTimes, reload)
+watch(sendAttemptCount, reload)
 const TONES: Record<NonNullable<FileItem['state']>, Tone> = {
   waiting: 'wait',
   sent: 'ok',
@@ -39,7 +39,10 @@ const TONES: Record<NonNullable<FileItem['state']>, Tone> = {
 const open = computed(
   () => data.value?.items.filter((i) => !i.is_struck && i.state && TONES[i.state] !== 'ok') ?? [],
 )
-follow(3, () => data.value?.stage === 'growing' || open.value.some((i) => i.state === 'waiting'))
+startPolling(
+  3,
+  () => data.value?.stage === 'growing' || open.value.some((i) => i.state === 'waiting'),
+)
 
 const today = computed(() => session.value?.today ?? '')
 /** A browser shows a PDF or a picture, and saves any other file. */
@@ -47,7 +50,8 @@ const linkOf = ({ name }: FileItem) =>
   /\.(pdf|png|jpe?g)$/i.test(name) ? { target: '_blank', rel: 'noopener' } : { download: name }
 const started = shallowRef<FileDownload>()
 const { isBusy, refusal, run } = useFileRequest()
-const makeList = () => run(() => unwrap(court.POST(ROUTE, { params: params() })).then(reload))
+const makeList = () =>
+  run(() => getDataOrThrow(court.POST(ROUTE, { params: params() })).then(reload))
 const download = (scope: 'all' | 'open') =>
   run(async () => {
     started.value = await startDownload([props], scope)
@@ -89,7 +93,7 @@ const onConfirmed = async () => {
     </p>
     <p v-if="data.import_by" class="says">
       <StatusBadge :tone="data.import_by < today ? 'bad' : 'warn'" clock
-        >导入办案系统：{{ dayOf(today, data.import_by) }}截止，{{
+        >导入办案系统：{{ formatDateWithYearIfFar(today, data.import_by) }}截止，{{
           daysLeftText(today, data.import_by)
         }}</StatusBadge
       >

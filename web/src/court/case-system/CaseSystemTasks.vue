@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { sentTimes } from '../../common/pending-actions'
-import { postForm, unwrap } from '../../common/client'
+import { sendAttemptCount } from '../../common/pending-actions'
+import { postForm, getDataOrThrow } from '../../common/client'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { may } from '../../common/session'
+import { hasPermission } from '../../common/session'
 import { casePagePath } from '../cases/cases'
 import { court } from '../client'
 import PickPdf from '../ui/PickPdf.vue'
@@ -28,7 +28,7 @@ const send = async (request: Promise<unknown>) => {
     refusal.value = (refused as Error).message
   }
   isSending.value = false
-  sentTimes.value++
+  sendAttemptCount.value++
 }
 const upload = (paper: number) => {
   const form = new FormData()
@@ -38,7 +38,7 @@ const upload = (paper: number) => {
 }
 const confirm = (body: { act: 'corrected' | 'marked'; changes?: number; item?: number }) =>
   send(
-    unwrap(
+    getDataOrThrow(
       court.POST('/api/cases/{organisation}/{reference}/case-system', {
         params: { path: { organisation: props.organisation, reference: props.reference } },
         body,
@@ -63,7 +63,7 @@ const titleOf = (name: string) => name.replace(/\.pdf$/, '')
         该材料现已不得送达被告，但此前可能已发送或导入。请在办案系统中核对，标记为不送达后确认。
       </p>
       <el-button
-        v-if="may('desk.enter')"
+        v-if="hasPermission('desk.enter')"
         :disabled="isSending"
         @click="confirm({ act: 'marked', item: item.number })"
         >已标记</el-button
@@ -75,7 +75,7 @@ const titleOf = (name: string) => name.replace(/\.pdf$/, '')
         本案的登记信息或诉讼请求已变更，未能同步到办案系统。请对照流程记录，在办案系统中更正后确认。
       </p>
       <el-button
-        v-if="may('desk.enter')"
+        v-if="hasPermission('desk.enter')"
         :disabled="isSending"
         @click="confirm({ act: 'corrected', changes: data.changes })"
         >已更正</el-button
@@ -88,7 +88,7 @@ const titleOf = (name: string) => name.replace(/\.pdf$/, '')
           >（编号 {{ paper.number }}）</template
         >后上传。上传后原告即可下载，不能撤销。
       </p>
-      <template v-if="may('desk.enter')">
+      <template v-if="hasPermission('desk.enter')">
         <PickPdf v-model="files[paper.id]" :paper="titleOf(paper.name)" />
         <el-button
           type="primary"

@@ -2,13 +2,13 @@
 import { computed, ref, shallowRef } from 'vue'
 import type { components } from '../../api/court'
 import EmptyState from '../../common/EmptyState.vue'
-import { unwrap } from '../../common/client'
-import { dayOf, daysLeftText } from '../../common/format'
-import type { Column } from '../../common/list-output'
-import ListOutput from '../../common/ListOutput.vue'
-import { useLoad } from '../../common/load'
+import { getDataOrThrow } from '../../common/client'
+import { formatDateWithYearIfFar, daysLeftText } from '../../common/format'
+import type { ExportColumn } from '../../common/list-export'
+import ListExportButtons from '../../common/ListExportButtons.vue'
+import { useLoad } from '../../common/use-load'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { may, session } from '../../common/session'
+import { hasPermission, session } from '../../common/session'
 import { DOWNLOAD_CASES_MAX, startDownload, useFileRequest, type FileDownload } from './case-files'
 import CaseListTabs from '../cases/CaseListTabs.vue'
 import { casePagePath } from '../cases/cases'
@@ -19,7 +19,10 @@ import UnconfirmedDownloads from './UnconfirmedDownloads.vue'
 type Row = components['schemas']['CaseRow']
 
 /** The cases whose files a clerk must import by hand, the earliest deadline first. */
-const { data, error, isLoading, reload } = useLoad(() => unwrap(court.GET('/api/imports')), 60)
+const { data, error, isLoading, reload } = useLoad(
+  () => getDataOrThrow(court.GET('/api/imports')),
+  60,
+)
 const today = computed(() => session.value?.today ?? '')
 const rows = computed(() => data.value?.rows ?? [])
 const heading = computed(() => {
@@ -51,8 +54,8 @@ const onConfirmed = async () => {
 }
 
 const fetchAll = async () =>
-  (await unwrap(court.GET('/api/imports', { params: { query: { rows: 'all' } } }))).rows
-const COLUMNS: Column<Row>[] = [
+  (await getDataOrThrow(court.GET('/api/imports', { params: { query: { rows: 'all' } } }))).rows
+const COLUMNS: ExportColumn<Row>[] = [
   ['截止日期', (row) => row.on, 'date'],
   ['案号', (row) => row.case_number],
   ['被告', (row) => row.defendants.join('、')],
@@ -66,7 +69,7 @@ const COLUMNS: Column<Row>[] = [
   >
   <EmptyState v-if="!data && isLoading" kind="loading" />
   <template v-if="data">
-    <ListOutput
+    <ListExportButtons
       v-if="rows.length"
       name="导入办案系统"
       :rows="fetchAll"
@@ -96,7 +99,7 @@ const COLUMNS: Column<Row>[] = [
         <StatusBadge v-if="refusal" tone="bad" role="alert">{{ refusal }}</StatusBadge>
       </div>
       <UnconfirmedDownloads
-        v-if="may('desk.pass')"
+        v-if="hasPermission('desk.pass')"
         :downloads="data.downloads"
         :started="started"
         @confirmed="onConfirmed"
@@ -131,7 +134,7 @@ const COLUMNS: Column<Row>[] = [
             </td>
             <td>
               <template v-if="row.on">
-                <b class="num">{{ dayOf(today, row.on) }}</b><br /><StatusBadge
+                <b class="num">{{ formatDateWithYearIfFar(today, row.on) }}</b><br /><StatusBadge
                   :tone="row.on < today ? 'bad' : 'warn'"
                   plain
                   clock

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { unwrap } from '../../common/client'
-import { longTime } from '../../common/format'
+import { getDataOrThrow } from '../../common/client'
+import { longDateTime } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { zipDownloadUrl, sizeOf, useFileRequest, type FileDownload } from './case-files'
 import { court } from '../client'
@@ -22,7 +22,7 @@ const outcome = ref('')
 const { isBusy, refusal, run } = useFileRequest()
 const confirmImport = ({ id }: FileDownload) =>
   run(async () => {
-    const { files, moved } = await unwrap(
+    const { files, moved } = await getDataOrThrow(
       court.POST('/api/downloads/{id}/imported', { params: { path: { id } } }),
     )
     const rest = moved ? `；${moved} 件案件已不在本院，未作标记` : ''
@@ -38,7 +38,7 @@ const confirmImport = ({ id }: FileDownload) =>
       <div>
         <a :href="zipDownloadUrl(one)" :download="one.name" title="再次下载">{{ one.name }}</a>
         <p class="soft">
-          {{ longTime(one.at) }} 下载，{{ one.cases }} 件案件，{{ one.files }} 份材料，{{
+          {{ longDateTime(one.at) }} 下载，{{ one.cases }} 件案件，{{ one.files }} 份材料，{{
             sizeOf(one.size)
           }}
         </p>

@@ -1,6 +1,6 @@
 import { ref } from 'vue'
 import type { components } from '../../api/court'
-import { unwrap } from '../../common/client'
+import { getDataOrThrow } from '../../common/client'
 import { court } from '../client'
 import type { CasePath } from '../defendants/defendants'
 
@@ -47,7 +47,7 @@ export const startDownload = async (
     cases: cases.map(({ organisation, reference }) => ({ organisation, reference })),
     scope,
   }
-  const download = await unwrap(court.POST('/api/downloads', { body }))
+  const download = await getDataOrThrow(court.POST('/api/downloads', { body }))
   const link = document.createElement('a')
   link.href = zipDownloadUrl(download)
   link.download = download.name

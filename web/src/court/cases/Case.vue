@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { cameBack, sentTimes } from '../../common/pending-actions'
+import { undoneOrRefusedActions, sendAttemptCount } from '../../common/pending-actions'
 import EmptyState from '../../common/EmptyState.vue'
-import { unwrap } from '../../common/client'
-import { monthDay, yuan } from '../../common/format'
-import { useLoad } from '../../common/load'
+import { getDataOrThrow } from '../../common/client'
+import { monthDay, formatYuan } from '../../common/format'
+import { useLoad } from '../../common/use-load'
 import CaseAppeals from '../appeals/CaseAppeals.vue'
 import CaseAttendance from '../judgments/CaseAttendance.vue'
 import CaseFiles from '../case-system/CaseFiles.vue'
@@ -39,7 +39,9 @@ const props = defineProps<{ organisation: string; reference: string }>()
 const path = computed(() => ({ organisation: props.organisation, reference: props.reference }))
 const { data, error, isLoading, reload } = useLoad(
   () =>
-    unwrap(court.GET('/api/cases/{organisation}/{reference}', { params: { path: path.value } })),
+    getDataOrThrow(
+      court.GET('/api/cases/{organisation}/{reference}', { params: { path: path.value } }),
+    ),
   30,
 )
 const entering = ref<Step>()
@@ -47,7 +49,7 @@ const ruling = ref<PaperAction>()
 const isSending = ref(false)
 const isMediating = ref(false)
 const close = () => (entering.value = ruling.value = undefined)
-watch(sentTimes, reload)
+watch(sendAttemptCount, reload)
 const waiting = computed(() => data.value?.requests.filter(isOpen) ?? [])
 const settled = computed(() => data.value?.requests.filter((r) => !isOpen(r)) ?? [])
 const isOpen = (r: Request) => {
@@ -79,7 +81,7 @@ const mediate = () => {
  * is restored.
  */
 const enterAny = () => {
-  const before = cameBack.get(casePagePath(path.value))?.body as Step | undefined
+  const before = undoneOrRefusedActions.get(casePagePath(path.value))?.body as Step | undefined
   enter(data.value?.forms.some((f) => f.code === before?.code) ? before! : { code: '' })
 }
 const rule = (request: Request, act: 'grant' | 'refuse') => {
@@ -124,7 +126,7 @@ const issuePaper = (act: PaperAction, text: string, paper: File) => {
     <p class="line">
       <b class="num">{{ data.case_number ?? data.reference }}</b>
       <span>{{ nameOf(data.defendants) }}</span>
-      <span v-if="data.amount" class="num">标的额 {{ yuan(data.amount) }} 元</span>
+      <span v-if="data.amount" class="num">标的额 {{ formatYuan(data.amount) }} 元</span>
       <span v-if="data.decision">{{ monthDay(data.decision.on) }}{{ data.decision.word }}</span>
       <span>{{ data.judge ? `法官 ${data.judge}` : '未分案' }}</span>
       <span>{{ data.state_label }}</span>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { may } from '../../common/session'
+import { hasPermission } from '../../common/session'
 import { IMPORTS_AT } from '../case-system/case-files'
 
 /**
@@ -15,7 +15,7 @@ defineProps<{ toJudge?: number; toImport?: number }>()
     <RouterLink to="/cases/judgments"
       >待判决 <span class="num">{{ toJudge }}</span></RouterLink
     >
-    <RouterLink v-if="may('desk.pass')" :to="IMPORTS_AT"
+    <RouterLink v-if="hasPermission('desk.pass')" :to="IMPORTS_AT"
       >导入办案系统 <span class="num">{{ toImport }}</span></RouterLink
     >
   </nav>

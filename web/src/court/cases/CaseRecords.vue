@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { components } from '../../api/court'
-import { saveResponse } from '../../common/client'
-import Completeness from '../../common/Completeness.vue'
+import { downloadResponseAsFile } from '../../common/client'
+import LoanRecordsCompleteness from '../../common/LoanRecordsCompleteness.vue'
 import { casePagePath, mayActInCase } from './cases'
 import type { CasePath } from '../defendants/defendants'
 import { useSending } from '../ui/sending'
@@ -18,14 +18,14 @@ const { isSending, refusal, attempt } = useSending()
 const download = () =>
   attempt(() => {
     const name = `${props.one.case_number ?? props.one.reference}贷款全部记录.zip`
-    return saveResponse(`/api${casePagePath(props.one)}/deliveries.zip`, undefined, name)
+    return downloadResponseAsFile(`/api${casePagePath(props.one)}/deliveries.zip`, undefined, name)
   })
 </script>
 
 <template>
   <section class="panel" aria-label="还款记录完整性">
     <h2>还款记录完整性</h2>
-    <Completeness :records="records"><slot /></Completeness>
+    <LoanRecordsCompleteness :records="records"><slot /></LoanRecordsCompleteness>
     <p v-if="records.result !== 'none' && mayActInCase(one, 'desk.rule')" class="choices no-print">
       <el-button :loading="isSending" @click="download">下载全部记录的证书</el-button>
       <span class="note">含每条记录的类别和时间，仅供法官查阅。下载记入操作日志。</span>

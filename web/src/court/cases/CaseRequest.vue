@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { longDate, monthDay, yuan } from '../../common/format'
+import { longDate, monthDay, formatYuan } from '../../common/format'
 import StatusBadge, { type Tone } from '../../common/StatusBadge.vue'
 import {
   queueRegistration,
@@ -28,7 +28,8 @@ const can = (act: CaseRequest['acts'][number]) =>
   props.request.kind !== 'settlement' &&
   props.request.acts.includes(act) &&
   !isRegistrationPending(props.one, props.request)
-const formatValue = (value: string) => (/^\d+\.\d\d$/.test(value) ? yuan(value) : value || '无')
+const formatValue = (value: string) =>
+  /^\d+\.\d\d$/.test(value) ? formatYuan(value) : value || '无'
 const freezeOf = (thing: CaseRequest['things'][number]) => ({
   code: 'preserved',
   thing: `${thing.number}`,
@@ -58,7 +59,7 @@ const freezeOf = (thing: CaseRequest['things'][number]) => ({
       <StatusBadge tone="warn" plain>{{ request.late }}</StatusBadge>
     </p>
     <p v-if="request.amount && !request.changes.length">
-      金额 <b class="num">{{ yuan(request.amount) }}</b> 元
+      金额 <b class="num">{{ formatYuan(request.amount) }}</b> 元
     </p>
     <table v-if="request.changes.length" class="grid" aria-label="变更内容">
       <thead>

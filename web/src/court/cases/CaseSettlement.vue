@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { longDate, monthDay, yuan } from '../../common/format'
+import { longDate, monthDay, formatYuan } from '../../common/format'
 import StatusBadge, { type Tone } from '../../common/StatusBadge.vue'
 import { casePaperUrl, type Case, type CaseRequest, type Settlement, type Step } from './cases'
 import DeclineMediation from './DeclineMediation.vue'
@@ -45,7 +45,7 @@ const isDeclining = ref(false)
   <template v-if="of.plan">
     <p>
       {{ longDate(of.plan.agreed_on) }}达成和解，分 {{ of.plan.instalments.length }} 期归还共计
-      <b class="num">{{ yuan(of.plan.total) }}</b> 元，已扣除截至{{
+      <b class="num">{{ formatYuan(of.plan.total) }}</b> 元，已扣除截至{{
         longDate(of.plan.counted_until)
       }}的还款。{{ of.plan.on_default }}。
     </p>
@@ -64,7 +64,7 @@ const isDeclining = ref(false)
           <tr v-for="(row, i) in of.plan.instalments" :key="row.on">
             <td class="num">{{ i + 1 }}</td>
             <td class="num">{{ longDate(row.on) }}</td>
-            <td class="num sum">{{ yuan(row.amount) }}</td>
+            <td class="num sum">{{ formatYuan(row.amount) }}</td>
           </tr>
         </tbody>
       </table>

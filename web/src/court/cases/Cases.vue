@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { computed, watch } from 'vue'
-import { sentTimes } from '../../common/pending-actions'
+import { sendAttemptCount } from '../../common/pending-actions'
 import EmptyState from '../../common/EmptyState.vue'
-import { unwrap } from '../../common/client'
-import { dayOf, daysBetween, daysLeftText, yuan } from '../../common/format'
-import { useLoad } from '../../common/load'
+import { getDataOrThrow } from '../../common/client'
+import { formatDateWithYearIfFar, daysBetween, daysLeftText, formatYuan } from '../../common/format'
+import { useLoad } from '../../common/use-load'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { may, session } from '../../common/session'
-import ListOutput from '../../common/ListOutput.vue'
-import type { Column } from '../../common/list-output'
+import { hasPermission, session } from '../../common/session'
+import ListExportButtons from '../../common/ListExportButtons.vue'
+import type { ExportColumn } from '../../common/list-export'
 import { IMPORTS_AT } from '../case-system/case-files'
 import CaseListTabs from './CaseListTabs.vue'
 import { casePagePath } from './cases'
@@ -17,11 +17,14 @@ import { defendantsAt } from '../defendants/defendants'
 import { nameOf } from '../filings/queue'
 
 /** The user's cases: those that need action, then the hearings, then those waiting for others. */
-const { data, error, isLoading, reload } = useLoad(() => unwrap(court.GET('/api/cases')), 60)
-watch(sentTimes, reload)
+const { data, error, isLoading, reload } = useLoad(
+  () => getDataOrThrow(court.GET('/api/cases')),
+  60,
+)
+watch(sendAttemptCount, reload)
 const today = computed(() => session.value?.today ?? '')
 const GROUPS = [
-  ['decide', may('desk.rule') ? '待处理' : '待处理'],
+  ['decide', hasPermission('desk.rule') ? '待处理' : '待处理'],
   ['hearing', '开庭'],
   ['others', '待他方办理'],
 ] as const
@@ -41,10 +44,10 @@ const toneOf = (group: string, on: string) => {
 }
 
 const fetchAll = async () => {
-  const all = await unwrap(court.GET('/api/cases', { params: { query: { rows: 'all' } } }))
+  const all = await getDataOrThrow(court.GET('/api/cases', { params: { query: { rows: 'all' } } }))
   return GROUPS.flatMap(([key, heading]) => all[key].rows.map((row) => ({ ...row, heading })))
 }
-const COLUMNS: Column<Awaited<ReturnType<typeof fetchAll>>[number]>[] = [
+const COLUMNS: ExportColumn<Awaited<ReturnType<typeof fetchAll>>[number]>[] = [
   ['分组', (one) => one.heading],
   ['日期', (one) => one.on, 'date'],
   ['时间', (one) => one.at],
@@ -62,7 +65,7 @@ const COLUMNS: Column<Awaited<ReturnType<typeof fetchAll>>[number]>[] = [
   >
   <EmptyState v-if="!data && isLoading" kind="loading" />
   <template v-if="data">
-    <ListOutput
+    <ListExportButtons
       v-if="groups.length"
       name="在办案件"
       :rows="fetchAll"
@@ -90,7 +93,7 @@ const COLUMNS: Column<Awaited<ReturnType<typeof fetchAll>>[number]>[] = [
         <tr v-for="(one, i) in g.rows" :key="i">
           <td class="num">
             <template v-if="one.on"
-              ><b>{{ dayOf(today, one.on) }}</b> {{ one.at }}<br /><StatusBadge
+              ><b>{{ formatDateWithYearIfFar(today, one.on) }}</b> {{ one.at }}<br /><StatusBadge
                 :tone="toneOf(g.key, one.on) ?? 'wait'"
                 :plain="!toneOf(g.key, one.on)"
                 clock
@@ -105,14 +108,14 @@ const COLUMNS: Column<Awaited<ReturnType<typeof fetchAll>>[number]>[] = [
               >{{ one.next }}</RouterLink
             >
             <p v-if="!one.judge" class="soft">未分案</p>
-            <p v-else-if="!may('desk.rule')" class="soft">法官 {{ one.judge }}</p>
+            <p v-else-if="!hasPermission('desk.rule')" class="soft">法官 {{ one.judge }}</p>
           </td>
           <td>
             {{ nameOf(one.defendants) }}<br /><span class="soft num">{{
               one.case_number ?? one.reference
             }}</span>
           </td>
-          <td class="num right">{{ one.amount && yuan(one.amount) }}</td>
+          <td class="num right">{{ one.amount && formatYuan(one.amount) }}</td>
         </tr>
       </tbody>
     </table>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { sentTimes } from '../../common/pending-actions'
+import { sendAttemptCount } from '../../common/pending-actions'
 import { postJson } from '../../common/client'
 import { actionsAt, type Case, type CaseRequest } from './cases'
 import { useSending } from '../ui/sending'
@@ -19,7 +19,7 @@ const send = () =>
       version,
       text: reason.value,
     })
-    sentTimes.value++
+    sendAttemptCount.value++
     emit('close')
   })
 </script>

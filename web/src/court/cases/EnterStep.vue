@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, reactive, ref, watch } from 'vue'
 import DayField from '../../common/DayField.vue'
-import { useKeys } from '../../common/keyboard'
+import { useKeyboardShortcuts } from '../../common/keyboard'
 import { session } from '../../common/session'
 import type { Case, Step } from './cases'
 import DomicileQuestion from './DomicileQuestion.vue'
@@ -64,7 +64,7 @@ const send = () => {
   if (asked.value && domicile.value) emit('domicile', asked.value.place, domicile.value)
   emit('send', `登记“${form.value.label}”`, { ...step, code: code.value }, paper.value)
 }
-useKeys({ Escape: () => emit('close') })
+useKeyboardShortcuts({ Escape: () => emit('close') })
 </script>
 
 <template>

@@ -10,8 +10,8 @@ const drafted = new Map<string, Values>()
 import { computed, onMounted, ref, shallowRef, watch } from 'vue'
 import type { components } from '../../api/court'
 import type { Field, Values } from '../../bank/ui/types'
-import { sentTimes } from '../../common/pending-actions'
-import { postForm, saveResponse, unwrap } from '../../common/client'
+import { sendAttemptCount } from '../../common/pending-actions'
+import { postForm, downloadResponseAsFile, getDataOrThrow } from '../../common/client'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { session } from '../../common/session'
 import { casePagePath, type Case } from './cases'
@@ -41,7 +41,7 @@ const load = async () => {
   const path = { organisation: props.one.organisation, reference: props.one.reference }
   const keysOf = (fields: Field[] = []) => fields.map((field) => field.key).join()
   try {
-    offered.value = await unwrap(
+    offered.value = await getDataOrThrow(
       court.GET('/api/cases/{organisation}/{reference}/mediation', { params: { path } }),
     )
     error.value = ''
@@ -62,7 +62,7 @@ onMounted(async () => {
 
 const download = async (answers: Values) => {
   const name = `${props.one.case_number ?? props.one.reference}民事调解书草稿.docx`
-  await saveResponse(`/api${url.value}/draft`, answers, name)
+  await downloadResponseAsFile(`/api${url.value}/draft`, answers, name)
   drafted.set(key.value, answers)
 }
 const send = async (answers: Values) => {
@@ -70,7 +70,7 @@ const send = async (answers: Values) => {
   const body = new FormData()
   body.append('event', JSON.stringify({ ...answers, version: offered.value?.version }))
   body.append('paper/1', paper.value)
-  await postForm(`/api/with-files${url.value}`, body).finally(() => sentTimes.value++)
+  await postForm(`/api/with-files${url.value}`, body).finally(() => sendAttemptCount.value++)
   drafted.delete(key.value)
   scrollTo(0, 0)
 }

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useKeys } from '../../common/keyboard'
+import { useKeyboardShortcuts } from '../../common/keyboard'
 import type { RulingOrNoticeAction } from '../filings/pending-actions'
 import PickPdf from '../ui/PickPdf.vue'
 import ActionPanel from '../ui/ActionPanel.vue'
@@ -30,7 +30,7 @@ const act = computed(() => props.acts[at.value] ?? props.acts[0]!)
 const text = ref('')
 const file = ref<File>()
 const canSend = computed(() => !!file.value && !props.isSending)
-useKeys({ Escape: () => emit('close') })
+useKeyboardShortcuts({ Escape: () => emit('close') })
 
 const send = () => {
   if (file.value && canSend.value) emit('send', act.value, text.value.trim(), file.value)

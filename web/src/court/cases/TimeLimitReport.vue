@@ -2,11 +2,11 @@
 import { computed, shallowRef, watch } from 'vue'
 import type { components } from '../../api/court'
 import EmptyState from '../../common/EmptyState.vue'
-import { unwrap } from '../../common/client'
+import { getDataOrThrow } from '../../common/client'
 import { daysBetween, monthDay } from '../../common/format'
-import type { Column } from '../../common/list-output'
-import ListOutput from '../../common/ListOutput.vue'
-import { useLoad } from '../../common/load'
+import type { ExportColumn } from '../../common/list-export'
+import ListExportButtons from '../../common/ListExportButtons.vue'
+import { useLoad } from '../../common/use-load'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { session } from '../../common/session'
 import { court } from '../client'
@@ -40,7 +40,7 @@ const choice = shallowRef<{ kind: TimeLimitCategory; row?: string; skip: number 
 })
 const { data, error, isLoading, reload } = useLoad(async () => {
   const query = choice.value
-  return { ...query, ...(await unwrap(court.GET('/api/late', { params: { query } }))) }
+  return { ...query, ...(await getDataOrThrow(court.GET('/api/late', { params: { query } }))) }
 }, 60)
 watch(choice, reload)
 const turnPage = (by: number) => (choice.value = { ...choice.value, skip: data.value!.skip + by })
@@ -72,16 +72,16 @@ const heading = computed(() => {
 
 type CaseCountRow = (typeof lines.value)[number]
 const unit = computed(() => UNITS[data.value?.tier ?? ''] ?? '法院')
-const countColumns = computed((): Column<CaseCountRow>[] => [
+const countColumns = computed((): ExportColumn<CaseCountRow>[] => [
   [unit.value, (line) => line.row],
-  ...(Object.keys(NAMES) as TimeLimitCategory[]).map((kind): Column<CaseCountRow> => [
+  ...(Object.keys(NAMES) as TimeLimitCategory[]).map((kind): ExportColumn<CaseCountRow> => [
     NAMES[kind],
     (line) => countOf(line.some, kind),
     'number',
   ]),
 ])
 const dayName = computed(() => ([...OVERDUE, 'open'].includes(data.value!.kind) ? '期限' : '日期'))
-const listColumns = computed((): Column<components['schemas']['Late']['list'][number]>[] => [
+const listColumns = computed((): ExportColumn<components['schemas']['Late']['list'][number]>[] => [
   [dayName.value, (one) => one.on, 'date'],
   ['被告', (one) => one.defendants.join('、')],
   ['案号或编号', (one) => one.case_number ?? one.reference],
@@ -91,7 +91,7 @@ const listColumns = computed((): Column<components['schemas']['Late']['list'][nu
 ])
 const fetchAll = async () => {
   const query = { kind: data.value!.kind, row: data.value!.row, rows: 'all' as const }
-  return (await unwrap(court.GET('/api/late', { params: { query } }))).list
+  return (await getDataOrThrow(court.GET('/api/late', { params: { query } }))).list
 }
 </script>
 
@@ -101,7 +101,7 @@ const fetchAll = async () => {
   >
   <EmptyState v-if="!data && isLoading" kind="loading" />
   <template v-if="data">
-    <ListOutput
+    <ListExportButtons
       name="审限统计"
       :rows="lines.slice(0, -1)"
       :total="lines[lines.length - 1]"
@@ -144,7 +144,7 @@ const fetchAll = async () => {
       </table>
     </div>
 
-    <ListOutput
+    <ListExportButtons
       v-if="data.total"
       :name="`${NAMES[data.kind]}明细`"
       :rows="fetchAll"

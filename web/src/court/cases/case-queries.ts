@@ -1,8 +1,8 @@
 import { watch } from 'vue'
 import type { components } from '../../api/court'
-import { sentTimes } from '../../common/pending-actions'
-import { unwrap } from '../../common/client'
-import { useLoad, type LoadingState } from '../../common/load'
+import { sendAttemptCount } from '../../common/pending-actions'
+import { getDataOrThrow } from '../../common/client'
+import { useLoad, type LoadingState } from '../../common/use-load'
 import { court } from '../client'
 import type { CasePath } from '../defendants/defendants'
 
@@ -28,7 +28,7 @@ export const hasNoPanel = ({ code, party }: Schemas['TrialObstacle']): boolean =
 
 const useCasePart = <T>(ask: () => Promise<T>): LoadingState<T> => {
   const loaded = useLoad(ask, 30)
-  watch(sentTimes, loaded.reload)
+  watch(sendAttemptCount, loaded.reload)
   return loaded
 }
 const paramsOf = ({ organisation, reference }: CasePath) => ({
@@ -36,13 +36,13 @@ const paramsOf = ({ organisation, reference }: CasePath) => ({
 })
 export const useRulings = (one: CasePath): LoadingState<Rulings> =>
   useCasePart(() =>
-    unwrap(court.GET('/api/cases/{organisation}/{reference}/rulings', paramsOf(one))),
+    getDataOrThrow(court.GET('/api/cases/{organisation}/{reference}/rulings', paramsOf(one))),
   )
 export const useAttendance = (one: CasePath): LoadingState<Attendance> =>
   useCasePart(() =>
-    unwrap(court.GET('/api/cases/{organisation}/{reference}/attendance', paramsOf(one))),
+    getDataOrThrow(court.GET('/api/cases/{organisation}/{reference}/attendance', paramsOf(one))),
   )
 export const useCaseSystemTasks = (one: CasePath): LoadingState<Schemas['CaseSystemTasks']> =>
   useCasePart(() =>
-    unwrap(court.GET('/api/cases/{organisation}/{reference}/case-system', paramsOf(one))),
+    getDataOrThrow(court.GET('/api/cases/{organisation}/{reference}/case-system', paramsOf(one))),
   )

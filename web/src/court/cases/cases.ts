@@ -1,7 +1,12 @@
 import type { components } from '../../api/court'
-import { held, queueAction, refused, sentTimes } from '../../common/pending-actions'
+import {
+  pendingActions,
+  queueAction,
+  refused,
+  sendAttemptCount,
+} from '../../common/pending-actions'
 import { postForm } from '../../common/client'
-import { may } from '../../common/session'
+import { hasPermission } from '../../common/session'
 import { nameOf, filingPath } from '../filings/queue'
 
 /**
@@ -19,7 +24,7 @@ export type Step = { code: string } & Record<string, string | number>
  * lower court's case, whatever their permissions.
  */
 export const mayActInCase = (one: { is_above?: boolean }, act: string): boolean =>
-  may(act) && !one.is_above
+  hasPermission(act) && !one.is_above
 
 export const casePagePath = (one: { organisation: string; reference: string }): string =>
   filingPath(one).replace('/filings/', '/cases/')
@@ -72,11 +77,11 @@ export const queueRegistration = (one: Case, request: CaseRequest): void =>
     }),
   )
 export const isRegistrationPending = (one: Case, request: CaseRequest): boolean =>
-  held.some(({ act }) => act.url === actionsAt(one, request))
+  pendingActions.some(({ request: act }) => act.url === actionsAt(one, request))
 /** Whether a step with these fields is waiting to be sent. */
 export const isStepPending = (one: CaseAtVersion, step: Step): boolean =>
-  held.some(
-    ({ act }) =>
+  pendingActions.some(
+    ({ request: act }) =>
       act.page === casePagePath(one) &&
       Object.entries(step).every(([name, value]) => `${(act.body as Step)[name]}` === `${value}`),
   )
@@ -93,9 +98,9 @@ export const sendStep = async (one: CaseAtVersion, says: string, step: Step, pap
     await postForm(`/api/with-files${casePagePath(one)}/docket`, form)
     return true
   } catch (refusal) {
-    refused.push({ act: actOn(one, says, '', {}), why: (refusal as Error).message })
+    refused.push({ request: actOn(one, says, '', {}), why: (refusal as Error).message })
     return false
   } finally {
-    sentTimes.value++
+    sendAttemptCount.value++
   }
 }

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { watch } from 'vue'
 import EmptyState from '../../common/EmptyState.vue'
-import { unwrap } from '../../common/client'
-import { useLoad } from '../../common/load'
-import Paper from '../../common/Paper.vue'
+import { getDataOrThrow } from '../../common/client'
+import { useLoad } from '../../common/use-load'
+import CourtDocument from '../../common/CourtDocument.vue'
 import { court } from '../client'
 import type { Contest } from './contest'
 
@@ -11,7 +11,7 @@ import type { Contest } from './contest'
 const props = defineProps<{ contest: Contest }>()
 const { data, error, reload } = useLoad(() => {
   const { organisation, reference } = props.contest
-  return unwrap(
+  return getDataOrThrow(
     court.GET('/api/cases/{organisation}/{reference}/calculation', {
       params: { path: { organisation, reference } },
     }),
@@ -24,6 +24,6 @@ watch(() => props.contest, reload)
   <EmptyState v-if="error" kind="error" title="计算过程加载失败" :says="error"
     ><el-button @click="reload">重试</el-button></EmptyState
   >
-  <Paper v-else-if="data" :paper="data" />
+  <CourtDocument v-else-if="data" :paper="data" />
   <EmptyState v-else kind="loading" />
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { axisOf } from '../../common/recording-time'
+import { timelineDateRange } from '../../common/recording-time'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { session } from '../../common/session'
 import RecordingTimeline from '../../common/RecordingTimeline.vue'
@@ -12,7 +12,7 @@ import PlaintiffResponse from '../defendants/PlaintiffResponse.vue'
 /** Lists both sides' evidence. All lists of a case share one time axis. */
 const props = defineProps<{ contest: Contest; exhibits: ContestExhibit[] }>()
 const axis = computed(() =>
-  axisOf(
+  timelineDateRange(
     props.contest.evidence.map((x) => x.fixing),
     session.value?.today ?? '',
   ),

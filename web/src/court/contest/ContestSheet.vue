@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, onMounted, onUnmounted } from 'vue'
 import EmptyState from '../../common/EmptyState.vue'
-import { longDate, yuan } from '../../common/format'
-import { useLoad } from '../../common/load'
+import { longDate, formatYuan } from '../../common/format'
+import { useLoad } from '../../common/use-load'
 import { session } from '../../common/session'
 import { casePagePath } from '../cases/cases'
 import { joinClauses } from '../ui/clauses'
@@ -34,7 +34,7 @@ const recordsLine = computed(() => {
   return [
     summary,
     ...uncovered.map(({ from, to }) => `${longDate(from)}至${longDate(to)}，${uncovered_words}`),
-    ...repayments.map((r) => `${r.kind_label}：${longDate(r.on)}，${yuan(r.amount)} 元`),
+    ...repayments.map((r) => `${r.kind_label}：${longDate(r.on)}，${formatYuan(r.amount)} 元`),
     '原告从未存证的还款无法查知',
   ].join('；')
 })

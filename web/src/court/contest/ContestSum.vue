@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { longDate, yuan } from '../../common/format'
+import { longDate, formatYuan } from '../../common/format'
 import { mayActInCase } from '../cases/cases'
 import type { Contest, JudicialFindingRequest } from './contest'
 import { useSending } from '../ui/sending'
@@ -45,26 +45,28 @@ const { isSending, refusal, attempt } = useSending()
     <h2>{{ isAdjusted ? '按认定重算' : '本院重算' }}</h2>
     <template v-if="sum">
       <p class="sum num" aria-live="polite">
-        <b>{{ yuan(sum.found.total) }}</b> 元
+        <b>{{ formatYuan(sum.found.total) }}</b> 元
       </p>
       <p v-if="isExtended">
         计至{{ longDate(sum.until) }}；起诉状计至{{ longDate(sum.claimed_until) }}。
       </p>
-      <p v-else-if="sum.below_claim">比原告请求少 {{ yuan(sum.below_claim) }} 元。</p>
+      <p v-else-if="sum.below_claim">比原告请求少 {{ formatYuan(sum.below_claim) }} 元。</p>
       <p v-else-if="sum.found.total === contest.amount">与原告请求的金额相同。</p>
-      <p v-if="sum.deducted_later">已扣除此后的还款 {{ yuan(sum.deducted_later) }} 元。</p>
+      <p v-if="sum.deducted_later">已扣除此后的还款 {{ formatYuan(sum.deducted_later) }} 元。</p>
       <p v-if="openRepayments" class="warn">原告的记录中另有 {{ openRepayments }} 笔还款未扣除。</p>
-      <p v-if="sum.not_due">未到期的本息 {{ yuan(sum.not_due) }} 元未计入。</p>
+      <p v-if="sum.not_due">未到期的本息 {{ formatYuan(sum.not_due) }} 元未计入。</p>
       <p v-if="sum.above_claim" class="warn">
-        超出诉讼请求的 {{ yuan(sum.above_claim) }} 元未计入。
+        超出诉讼请求的 {{ formatYuan(sum.above_claim) }} 元未计入。
       </p>
       <p v-if="isSumUpheld && sum.below_claim" class="warn">
         已对原告主张的欠款金额予以认定，与重算结果不符，请核对。
       </p>
       <p v-if="sum.repaid_later" class="warn">
-        截止日后另还款 {{ yuan(sum.repaid_later) }} 元，未从上述金额中扣除。
+        截止日后另还款 {{ formatYuan(sum.repaid_later) }} 元，未从上述金额中扣除。
       </p>
-      <p v-if="sum.overpaid" class="warn">还款超出欠款 {{ yuan(sum.overpaid) }} 元，请核对。</p>
+      <p v-if="sum.overpaid" class="warn">
+        还款超出欠款 {{ formatYuan(sum.overpaid) }} 元，请核对。
+      </p>
       <p v-if="sum.is_penalty_assumed" class="warn">
         未从合同中读取到罚息利率，暂按上浮 50% 计算。
       </p>
@@ -79,8 +81,8 @@ const { isSending, refusal, attempt } = useSending()
         <tbody>
           <tr v-for="(word, part) in PARTS" :key="part">
             <th scope="row">{{ word }}</th>
-            <td class="right">{{ yuan(sum.recorded[part]) }}</td>
-            <td v-if="isAdjusted" class="right">{{ yuan(sum.found[part]) }}</td>
+            <td class="right">{{ formatYuan(sum.recorded[part]) }}</td>
+            <td v-if="isAdjusted" class="right">{{ formatYuan(sum.found[part]) }}</td>
           </tr>
         </tbody>
       </table>
@@ -98,14 +100,14 @@ const { isSending, refusal, attempt } = useSending()
         <p v-if="award.parts.total !== sum?.found.total">各被告均不承担责任，不判令付款。</p>
         <p v-for="(one, i) in award.accrues" :key="i">
           自{{ longDate(award.accrues_from) }}起，{{ ACCRUALS[one.on] }}
-          <span class="num">{{ yuan(one.base) }} 元</span>为基数，按年利率 {{ one.rate }}%
+          <span class="num">{{ formatYuan(one.base) }} 元</span>为基数，按年利率 {{ one.rate }}%
           计至清偿。
         </p>
         <p v-if="award.is_rate_frozen" class="note">合同利率曾调整，此后按截止日的利率计算。</p>
         <p>
-          案件受理费 <span class="num">{{ yuan(award.fee.total) }} 元</span>（{{
+          案件受理费 <span class="num">{{ formatYuan(award.fee.total) }} 元</span>（{{
             award.fee.procedure_label ?? '未登记审理程序，按普通程序'
-          }}），建议被告负担 <span class="num">{{ yuan(award.fee.defendants) }} 元</span>。
+          }}），建议被告负担 <span class="num">{{ formatYuan(award.fee.defendants) }} 元</span>。
         </p>
         <p v-if="award.is_less">驳回原告的其他诉讼请求。</p>
       </template>

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
-import { sentTimes } from '../../common/pending-actions'
+import { sendAttemptCount } from '../../common/pending-actions'
 import EmptyState from '../../common/EmptyState.vue'
-import { monthDay, yuan } from '../../common/format'
-import { useKeys } from '../../common/keyboard'
-import { useLoad } from '../../common/load'
+import { monthDay, formatYuan } from '../../common/format'
+import { useKeyboardShortcuts } from '../../common/keyboard'
+import { useLoad } from '../../common/use-load'
 import CaseRecords from '../cases/CaseRecords.vue'
 import { casePagePath, mayActInCase } from '../cases/cases'
 import CaseTabs from '../cases/CaseTabs.vue'
@@ -39,7 +39,7 @@ import RepaymentRulings from './RepaymentRulings.vue'
 const props = defineProps<{ organisation: string; reference: string }>()
 const { data, error, isLoading, reload } = useLoad(() => loadContest(props))
 const { data: defendants, reload: reloadDefendants } = useLoad(() => loadDefendants(props))
-watch(sentTimes, reloadDefendants)
+watch(sendAttemptCount, reloadDefendants)
 
 const answers = computed(
   () =>
@@ -104,7 +104,7 @@ const move = (by: number) => {
   const panels = [...document.querySelectorAll<HTMLElement>('main article')]
   panels[panels.findIndex((panel) => panel.contains(document.activeElement)) + by]?.focus()
 }
-useKeys({ j: () => move(1), k: () => move(-1), p: openSheet })
+useKeyboardShortcuts({ j: () => move(1), k: () => move(-1), p: openSheet })
 </script>
 
 <template>
@@ -120,7 +120,7 @@ useKeys({ j: () => move(1), k: () => move(-1), p: openSheet })
     <p class="line">
       <b class="num">{{ data.case_number ?? data.reference }}</b>
       <span>{{ data.plaintiffs.join('、') }} 诉 {{ data.defendants.join('、') }}</span>
-      <span v-if="data.amount" class="num">原告请求 {{ yuan(data.amount) }} 元</span>
+      <span v-if="data.amount" class="num">原告请求 {{ formatYuan(data.amount) }} 元</span>
       <span v-if="data.hearing_on">{{ monthDay(data.hearing_on) }}开庭</span>
     </p>
     <CaseTabs :one="data" />

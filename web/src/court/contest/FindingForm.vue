@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import DayField from '../../common/DayField.vue'
-import { longDate, yuan } from '../../common/format'
+import { longDate, formatYuan } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { session } from '../../common/session'
 import { RESULTS, type Contest, type JudicialFindingRequest, type Issue } from './contest'
@@ -115,7 +115,7 @@ const clear = () => attempt(() => props.send({ act: 'clear', issue: props.issue.
       <div v-if="typed.result" class="fields">
         <RepaymentRows v-if="adjusts === 'repayments'" v-model="typed.repayments" class="wide">
           <el-button v-for="(row, i) in offered" :key="i" @click="typed.repayments.push({ ...row })"
-            >计入{{ longDate(row.on) }}的 {{ yuan(row.amount) }} 元</el-button
+            >计入{{ longDate(row.on) }}的 {{ formatYuan(row.amount) }} 元</el-button
           >
         </RepaymentRows>
         <template v-else-if="adjusts === 'rate'">

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { longDate, yuan } from '../../common/format'
+import { longDate, formatYuan } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { LIABILITIES, sendFinding, type Contest, type Liability } from './contest'
 import type { CasePath } from '../defendants/defendants'
@@ -58,7 +58,7 @@ const choose = async (event: Event) => {
         @click="find(liability.claimed)"
         >认定{{ LIABILITIES[liability.claimed] }}</el-button
       >
-      <span v-if="liability.max" class="num">最高额 {{ yuan(liability.max) }} 元</span>
+      <span v-if="liability.max" class="num">最高额 {{ formatYuan(liability.max) }} 元</span>
       <span v-if="liability.remark && !isLocked" class="note">{{ liability.remark }}</span>
     </p>
     <dl v-if="guarantee">

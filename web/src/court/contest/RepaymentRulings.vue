@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, ref } from 'vue'
-import { longDate, yuan } from '../../common/format'
+import { longDate, formatYuan } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
 import type { JudicialFindingRequest, RuledRepayment } from './contest'
 import { useSending } from '../ui/sending'
@@ -28,7 +28,8 @@ const openKeys = computed(() =>
  */
 const canReopen = (r: RuledRepayment) =>
   props.canFind && !r.remark && (r.ruling === 'adopted' || r.ruling === 'declined')
-const nameOf = (r: RuledRepayment) => `${r.kind_label}：${longDate(r.on)}，${yuan(r.amount)} 元`
+const nameOf = (r: RuledRepayment) =>
+  `${r.kind_label}：${longDate(r.on)}，${formatYuan(r.amount)} 元`
 
 const list = ref<HTMLElement>()
 const decliningKey = ref('')

@@ -1,7 +1,7 @@
 import type { components } from '../../api/court'
-import { unwrap } from '../../common/client'
-import { recordingLabel } from '../../common/recording-time'
-import { longDate, yuan } from '../../common/format'
+import { getDataOrThrow } from '../../common/client'
+import { recordingDelayBadge } from '../../common/recording-time'
+import { longDate, formatYuan } from '../../common/format'
 import type { Tone } from '../../common/StatusBadge.vue'
 import { court } from '../client'
 import type { CasePath } from '../defendants/defendants'
@@ -34,13 +34,13 @@ export const LIABILITIES = {
 }
 
 export const loadContest = (path: CasePath): Promise<Contest> =>
-  unwrap(court.GET('/api/cases/{organisation}/{reference}/contest', { params: { path } }))
+  getDataOrThrow(court.GET('/api/cases/{organisation}/{reference}/contest', { params: { path } }))
 
 export const sendFinding = (
   { organisation, reference }: CasePath,
   body: JudicialFindingRequest,
 ): Promise<Contest> =>
-  unwrap(
+  getDataOrThrow(
     court.POST('/api/cases/{organisation}/{reference}/findings', {
       params: { path: { organisation, reference } },
       body,
@@ -57,7 +57,7 @@ const silenceText = (opinion: Opinion): string =>
   [...admissionLines(opinion), opinion.silence].join('，其余各项')
 
 const claimedRepaymentLine = ({ on, amount, is_recorded }: Schemas['Repayment']): string =>
-  `称${longDate(on)}另还款 ${yuan(amount)} 元${is_recorded ? '（原告的记录中有同日同额的还款）' : ''}`
+  `称${longDate(on)}另还款 ${formatYuan(amount)} 元${is_recorded ? '（原告的记录中有同日同额的还款）' : ''}`
 
 export const opinionLines = (opinion: Opinion): string[] => {
   if (opinion.stance === 'agrees') return ['无异议']
@@ -83,7 +83,7 @@ export const exhibitMark = (x: ContestExhibit): { tone: Tone; short: string } =>
   if (x.is_kept && x.fixing?.fixed)
     return { tone: 'wait', short: `${longDate(x.fixing.fixed)}留存` }
   if (x.fixing)
-    return x.defendant ? { tone: 'wait', short: '提交后存证' } : recordingLabel(x.fixing)
+    return x.defendant ? { tone: 'wait', short: '提交后存证' } : recordingDelayBadge(x.fixing)
   const tones: Record<string, Tone> = { uncertified: 'warn', pending: 'info' }
   return { tone: tones[x.result] ?? 'bad', short: x.result_label }
 }

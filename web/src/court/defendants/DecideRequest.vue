@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { sentTimes } from '../../common/pending-actions'
+import { sendAttemptCount } from '../../common/pending-actions'
 import { postForm } from '../../common/client'
 import { monthDay } from '../../common/format'
 import {
@@ -34,7 +34,7 @@ const decide = (granted: boolean) => {
   form.append('paper/1', file.value)
   void attempt(async () => {
     await postForm(`/api/with-files${defendantsAt(one)}/${who.place}`, form)
-    sentTimes.value++
+    sendAttemptCount.value++
   })
 }
 </script>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { isPending } from '../../common/pending-actions'
+import { hasPendingAction } from '../../common/pending-actions'
 import { monthDay } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { isStepPending, mayActInCase } from '../cases/cases'
@@ -114,7 +114,7 @@ const fileAt = (paper: number, part?: string) => defendantFileAt(props.one, prop
             <el-button
               v-if="can('desk.pass')"
               size="small"
-              :disabled="isPending(defendantsAt(one))"
+              :disabled="hasPendingAction(defendantsAt(one))"
               @click="$emit('open', 'forward')"
               >转送本案材料</el-button
             >

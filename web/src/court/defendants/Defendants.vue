@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, shallowRef, watch } from 'vue'
-import { sentTimes } from '../../common/pending-actions'
+import { sendAttemptCount } from '../../common/pending-actions'
 import EmptyState from '../../common/EmptyState.vue'
-import { useKeys } from '../../common/keyboard'
-import { useLoad } from '../../common/load'
+import { useKeyboardShortcuts } from '../../common/keyboard'
+import { useLoad } from '../../common/use-load'
 import { mayActInCase } from '../cases/cases'
 import CaseTabs from '../cases/CaseTabs.vue'
 import DefendantPanel, { type FormName } from './DefendantPanel.vue'
@@ -20,7 +20,7 @@ import PendingChallenges from '../rulings/PendingChallenges.vue'
 /** The page of a case's defendants, with the clerk's and the judge's actions for each. */
 const props = defineProps<{ organisation: string; reference: string }>()
 const { data, error, isLoading, reload } = useLoad(() => loadDefendants(props), 30)
-watch(sentTimes, reload)
+watch(sendAttemptCount, reload)
 const FORMS = {
   serve: EnterService,
   code: IssueAccessCode,
@@ -42,7 +42,7 @@ const heading = computed(() => {
 })
 // Escape closes any form but the one for entering a defendant's document. That form may hold a long
 // defence, and the user also presses Escape to close its calendar.
-useKeys({ Escape: () => form.value?.name !== 'paper' && close() })
+useKeyboardShortcuts({ Escape: () => form.value?.name !== 'paper' && close() })
 </script>
 
 <template>

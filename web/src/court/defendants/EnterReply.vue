@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
-import { sentTimes } from '../../common/pending-actions'
+import { sendAttemptCount } from '../../common/pending-actions'
 import { postForm } from '../../common/client'
 import DayField from '../../common/DayField.vue'
 import { session } from '../../common/session'
@@ -38,7 +38,7 @@ const send = () =>
     form.append('event', JSON.stringify(event))
     form.append('paper/1', scan.value)
     await postForm(`/api/with-files${defendantsAt(props.one)}/${props.who.place}`, form)
-    sentTimes.value++
+    sendAttemptCount.value++
     emit('close')
   })
 </script>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, reactive } from 'vue'
 import EmptyState from '../../common/EmptyState.vue'
-import { useLoad } from '../../common/load'
+import { useLoad } from '../../common/use-load'
 import { defendantFileAt, queueForwards, loadDefendants, type CasePath } from './defendants'
 import ActionPanel from '../ui/ActionPanel.vue'
 

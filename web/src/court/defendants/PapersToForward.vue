@@ -1,16 +1,16 @@
 <script setup lang="ts">
 import { computed, shallowRef, watch } from 'vue'
 import type { components } from '../../api/court'
-import { isPending, sentTimes } from '../../common/pending-actions'
+import { hasPendingAction, sendAttemptCount } from '../../common/pending-actions'
 import EmptyState from '../../common/EmptyState.vue'
-import { unwrap } from '../../common/client'
-import { dayOf, daysBetween, daysLeftText } from '../../common/format'
-import { useKeys } from '../../common/keyboard'
-import { useLoad } from '../../common/load'
+import { getDataOrThrow } from '../../common/client'
+import { formatDateWithYearIfFar, daysBetween, daysLeftText } from '../../common/format'
+import { useKeyboardShortcuts } from '../../common/keyboard'
+import { useLoad } from '../../common/use-load'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { may, session } from '../../common/session'
-import ListOutput from '../../common/ListOutput.vue'
-import type { Column } from '../../common/list-output'
+import { hasPermission, session } from '../../common/session'
+import ListExportButtons from '../../common/ListExportButtons.vue'
+import type { ExportColumn } from '../../common/list-export'
 import { isStepPending } from '../cases/cases'
 import { court } from '../client'
 import { defendantFileAt, defendantsAt } from './defendants'
@@ -18,8 +18,11 @@ import EnterService from './EnterService.vue'
 import ForwardPapers from './ForwardPapers.vue'
 
 /** Lists the documents that the clerk must serve or forward, the earliest deadline first. */
-const { data, error, isLoading, reload } = useLoad(() => unwrap(court.GET('/api/forwards')), 60)
-watch(sentTimes, reload)
+const { data, error, isLoading, reload } = useLoad(
+  () => getDataOrThrow(court.GET('/api/forwards')),
+  60,
+)
+watch(sendAttemptCount, reload)
 const serving = shallowRef<components['schemas']['ForwardRow']>()
 const forwarding = shallowRef<components['schemas']['ForwardRow']>()
 const today = computed(() => session.value?.today ?? '')
@@ -42,13 +45,15 @@ const heading = computed(() => {
     .filter(Boolean)
     .join('，')
 })
-useKeys({ Escape: () => (serving.value = forwarding.value = undefined) })
+useKeyboardShortcuts({ Escape: () => (serving.value = forwarding.value = undefined) })
 
 const fetchAll = async () => {
-  const all = await unwrap(court.GET('/api/forwards', { params: { query: { rows: 'all' } } }))
+  const all = await getDataOrThrow(
+    court.GET('/api/forwards', { params: { query: { rows: 'all' } } }),
+  )
   return [...all.papers.rows, ...all.services.rows]
 }
-const COLUMNS: Column<components['schemas']['ForwardRow']>[] = [
+const COLUMNS: ExportColumn<components['schemas']['ForwardRow']>[] = [
   ['截止日期', (row) => row.on, 'date'],
   ['材料', (row) => row.label ?? row.title],
   ['被告', (row) => row.name],
@@ -62,7 +67,7 @@ const COLUMNS: Column<components['schemas']['ForwardRow']>[] = [
   >
   <EmptyState v-if="!data && isLoading" kind="loading" />
   <template v-if="data">
-    <ListOutput
+    <ListExportButtons
       v-if="groups.length"
       name="送达和转送"
       :rows="fetchAll"
@@ -96,7 +101,7 @@ const COLUMNS: Column<components['schemas']['ForwardRow']>[] = [
             :key="[defendantsAt(row), row.place, row.paper, row.title].join()"
           >
             <td v-if="row.on">
-              <b class="num">{{ dayOf(today, row.on) }}</b><br /><StatusBadge
+              <b class="num">{{ formatDateWithYearIfFar(today, row.on) }}</b><br /><StatusBadge
                 :tone="toneOf(row.on)"
                 plain
                 clock
@@ -131,9 +136,9 @@ const COLUMNS: Column<components['schemas']['ForwardRow']>[] = [
                 >审核委托</RouterLink
               >
               <el-button
-                v-else-if="may('desk.pass')"
+                v-else-if="hasPermission('desk.pass')"
                 size="small"
-                :disabled="isPending(defendantsAt(row))"
+                :disabled="hasPendingAction(defendantsAt(row))"
                 @click="forwarding = row"
                 >转送本案材料</el-button
               >

@@ -1,6 +1,6 @@
 import type { components } from '../../api/court'
-import { held, queueAction } from '../../common/pending-actions'
-import { unwrap } from '../../common/client'
+import { pendingActions, queueAction } from '../../common/pending-actions'
+import { getDataOrThrow } from '../../common/client'
 import { casePagePath } from '../cases/cases'
 import { court } from '../client'
 import { nameOf } from '../filings/queue'
@@ -21,7 +21,9 @@ interface Who {
 }
 
 export const loadDefendants = (path: CasePath): Promise<Defendants> =>
-  unwrap(court.GET('/api/cases/{organisation}/{reference}/defendants', { params: { path } }))
+  getDataOrThrow(
+    court.GET('/api/cases/{organisation}/{reference}/defendants', { params: { path } }),
+  )
 
 export const defendantsAt = (one: CasePath): string => `${casePagePath(one)}/defendants`
 export const ordersAt = (one: CasePath, who: Pick<Who, 'place'>): string =>
@@ -56,8 +58,8 @@ export const isDefendantActionPending = (
   who: Who,
   order: DefendantActionRequest,
 ): boolean =>
-  held.some(
-    ({ act }) =>
+  pendingActions.some(
+    ({ request: act }) =>
       act.url === ordersAt(one, who) &&
       Object.entries(order).every(
         ([name, value]) => (act.body as Record<string, unknown>)[name] === value,

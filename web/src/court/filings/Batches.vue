@@ -2,14 +2,14 @@
 import { computed, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import type { components } from '../../api/court'
-import { queueAction, isPending, sentTimes } from '../../common/pending-actions'
+import { queueAction, hasPendingAction, sendAttemptCount } from '../../common/pending-actions'
 import EmptyState from '../../common/EmptyState.vue'
-import { unwrap } from '../../common/client'
-import { monthDay, yuan } from '../../common/format'
-import { useKeys } from '../../common/keyboard'
-import type { Column } from '../../common/list-output'
-import ListOutput from '../../common/ListOutput.vue'
-import { useLoad } from '../../common/load'
+import { getDataOrThrow } from '../../common/client'
+import { monthDay, formatYuan } from '../../common/format'
+import { useKeyboardShortcuts } from '../../common/keyboard'
+import type { ExportColumn } from '../../common/list-export'
+import ListExportButtons from '../../common/ListExportButtons.vue'
+import { useLoad } from '../../common/use-load'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { court } from '../client'
 import { isDecided } from './pending-actions'
@@ -22,8 +22,11 @@ import { dueOf, nameOf, filingPath, queue, queueHome, type Filing } from './queu
 type Schemas = components['schemas']
 type Batch = Schemas['Batch']
 const router = useRouter()
-const { data, error, isLoading, reload } = useLoad(() => unwrap(court.GET('/api/batches')), 30)
-watch(sentTimes, reload)
+const { data, error, isLoading, reload } = useLoad(
+  () => getDataOrThrow(court.GET('/api/batches')),
+  30,
+)
+watch(sendAttemptCount, reload)
 const refusal = ref('')
 const isDrawing = ref(false)
 
@@ -39,7 +42,7 @@ const draw = async (organisation: string) => {
   if (isDrawing.value) return
   isDrawing.value = true
   refusal.value = ''
-  await unwrap(court.POST('/api/batches', { body: { organisation } })).catch(
+  await getDataOrThrow(court.POST('/api/batches', { body: { organisation } })).catch(
     (refused: Error) => (refusal.value = refused.message),
   )
   await reload()
@@ -67,7 +70,7 @@ const accept = (batch: Batch, filings: Filing[]) => {
 /** A batch's next action, or undefined while its decisions are still being sent. */
 const actionOf = (batch: Batch) => {
   const [samples, rest] = [undecided(batch.samples), undecided(batch.rest)]
-  if (isPending(pageOf(batch)) || !rest.length) return undefined
+  if (hasPendingAction(pageOf(batch)) || !rest.length) return undefined
   if (batch.result === 'passed')
     return { name: `登记其余 ${rest.length} 件`, key: 'A', run: () => accept(batch, rest) }
   if (batch.result === 'failed')
@@ -90,13 +93,13 @@ const cards = computed(() => [
   })),
 ])
 const cardOfKey = (key: string) => cards.value.find((card) => card.action?.key === key)
-useKeys({
+useKeyboardShortcuts({
   Enter: () => cardOfKey('Enter')?.action?.run(),
   a: () => cardOfKey('A')?.action?.run(),
   Escape: () => router.push('/'),
 })
 
-const columnsOf = (batch: Batch): Column<Filing>[] => [
+const columnsOf = (batch: Batch): ExportColumn<Filing>[] => [
   ['被告', (filing) => filing.defendants.join('、')],
   ['编号', (filing) => filing.reference],
   ['标的额（元）', (filing) => filing.amount, 'money'],
@@ -154,13 +157,13 @@ const columnsOf = (batch: Batch): Column<Filing>[] => [
             }}</a>
           </td>
           <td class="num soft">{{ filing.reference }}</td>
-          <td class="num right">{{ filing.amount && yuan(filing.amount) }}</td>
+          <td class="num right">{{ filing.amount && formatYuan(filing.amount) }}</td>
           <td class="num">{{ monthDay(dueOf(filing)) }}</td>
           <td><b v-if="part === 0">抽中</b></td>
         </tr>
       </tbody>
     </table>
-    <ListOutput
+    <ListExportButtons
       v-if="batch"
       name="批量登记"
       :rows="[...batch.samples, ...batch.rest]"

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { yuan } from '../../common/format'
+import { formatYuan } from '../../common/format'
 import type { Check } from './review'
 
 /**
@@ -22,7 +22,7 @@ const groups = computed(() =>
       .sort((a, b) => Number(b.tone === 'warn') - Number(a.tone === 'warn')),
   })).filter((g) => g.rows.length),
 )
-const formatValue = (value = '') => (/^\d+\.\d\d$/.test(value) ? `${yuan(value)} 元` : value)
+const formatValue = (value = '') => (/^\d+\.\d\d$/.test(value) ? `${formatYuan(value)} 元` : value)
 </script>
 
 <template>

@@ -1,11 +1,11 @@
 <script setup lang="ts">
-import { useKeys } from '../../common/keyboard'
+import { useKeyboardShortcuts } from '../../common/keyboard'
 import ActionPanel from '../ui/ActionPanel.vue'
 
 /** Asks the clerk to confirm registering a filing that still has open problems. */
 defineProps<{ open: string[]; canAsk: boolean }>()
 const emit = defineEmits<{ send: []; ask: []; close: [] }>()
-useKeys({ Enter: () => emit('send'), Escape: () => emit('close') })
+useKeyboardShortcuts({ Enter: () => emit('send'), Escape: () => emit('close') })
 </script>
 
 <template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useKeys } from '../../common/keyboard'
+import { useKeyboardShortcuts } from '../../common/keyboard'
 import ChooseCourt from '../ui/ChooseCourt.vue'
 import { previousCorrectionInput, type Correction } from './pending-actions'
 import type { FilingReviewData } from './review'
@@ -41,7 +41,7 @@ const order = computed((): [string, Omit<Correction, 'text'>] | undefined => {
 const canSend = computed(() => !!order.value && !!reason.value.trim())
 const send = () =>
   canSend.value && emit('send', order.value![0], { ...order.value![1], text: reason.value.trim() })
-useKeys({ Enter: send, Escape: () => emit('close') })
+useKeyboardShortcuts({ Enter: send, Escape: () => emit('close') })
 </script>
 
 <template>

@@ -1,6 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { axisOf, recordingSentence, recordingLabel } from '../../common/recording-time'
+import {
+  timelineDateRange,
+  describeRecordingDelay,
+  recordingDelayBadge,
+} from '../../common/recording-time'
 import { longDate } from '../../common/format'
 import StatusBadge, { type Tone } from '../../common/StatusBadge.vue'
 import { session } from '../../common/session'
@@ -22,7 +26,7 @@ const isUnaltered = (result: string) => result === 'matches' || result === 'late
 /** An item's badge. A matching file shows its recording delay, never just "matches" (一致). */
 const markOf = (e: Exhibit): { tone: Tone; short: string } => {
   if (!isUnaltered(e.result)) return { tone: TONES[e.result] ?? 'bad', short: e.result_label }
-  return e.fixing ? recordingLabel(e.fixing) : { tone: 'wait', short: '暂无法核对' }
+  return e.fixing ? recordingDelayBadge(e.fixing) : { tone: 'wait', short: '暂无法核对' }
 }
 const items = computed(() =>
   props.filing.evidence.map((e) => ({
@@ -32,7 +36,7 @@ const items = computed(() =>
   })),
 )
 const axis = computed(() =>
-  axisOf(
+  timelineDateRange(
     items.value.map((item) => item.fixing),
     session.value?.today ?? '',
   ),
@@ -42,7 +46,7 @@ const recordMark = (r: UnderlyingRecord): { tone: Tone; short: string } =>
   isUnaltered(r.result)
     ? r.kind === 'evidence.correction'
       ? { tone: 'wait', short: '事后更正' }
-      : recordingLabel(r)
+      : recordingDelayBadge(r)
     : {
         tone: TONES[r.result] ?? 'bad',
         short: r.result === 'pending' ? '尚未核验' : '未通过核验',
@@ -86,13 +90,15 @@ const depthOf = (line: string) => Math.min(3, line.search(/\S/) / 2)
           }}</span><span>存证 {{ dayOr(fixing.fixed, '') }}，此后一致</span>
         </p>
         <p v-if="mark.tone !== 'ok'" class="says" :class="mark.tone">
-          {{ recordingSentence(fixing) }}
+          {{ describeRecordingDelay(fixing) }}
         </p>
       </div>
       <p v-else-if="e.original_fixed" class="when says">
         存证的是另一份文件，存证于{{ longDate(e.original_fixed) }}。
       </p>
-      <p v-else-if="e.result === 'uncertified'" class="when says">{{ recordingSentence({}) }}</p>
+      <p v-else-if="e.result === 'uncertified'" class="when says">
+        {{ describeRecordingDelay({}) }}
+      </p>
       <details v-if="e.records?.length" @click.stop>
         <summary>已提交的 {{ e.records.length }} 条记录</summary>
         <p v-for="(r, i) in e.records" :key="i" class="record">

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, watchEffect } from 'vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { daysLeftText, longDate, monthDay, yuan } from '../../common/format'
+import { daysLeftText, longDate, monthDay, formatYuan } from '../../common/format'
 import { joinClauses } from '../ui/clauses'
 import DocketList from './DocketList.vue'
 import type { FilingReviewData } from './review'
@@ -41,7 +41,7 @@ watchEffect((onCleanup) => {
       <h1>{{ name }}</h1>
       <p class="soft">
         <span>原告 {{ plaintiff }}</span>
-        <span v-if="filing.amount">标的额 {{ yuan(filing.amount) }} 元</span>
+        <span v-if="filing.amount">标的额 {{ formatYuan(filing.amount) }} 元</span>
         <span>编号 {{ filing.reference }}</span>
       </p>
     </div>
@@ -83,7 +83,7 @@ watchEffect((onCleanup) => {
       </div>
       <div v-if="filing.fee">
         <dt>案件受理费</dt>
-        <dd class="num">{{ yuan(filing.fee.amount) }} 元</dd>
+        <dd class="num">{{ formatYuan(filing.fee.amount) }} 元</dd>
       </div>
     </dl>
     <DocketList :filing="filing" />

@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
-import { sentTimes } from '../../common/pending-actions'
+import { sendAttemptCount } from '../../common/pending-actions'
 import EmptyState from '../../common/EmptyState.vue'
-import Completeness from '../../common/Completeness.vue'
-import { unwrap } from '../../common/client'
+import LoanRecordsCompleteness from '../../common/LoanRecordsCompleteness.vue'
+import { getDataOrThrow } from '../../common/client'
 import StatusBadge from '../../common/StatusBadge.vue'
-import Paper from '../../common/Paper.vue'
-import { useKeys } from '../../common/keyboard'
-import { useLoad } from '../../common/load'
+import CourtDocument from '../../common/CourtDocument.vue'
+import { useKeyboardShortcuts } from '../../common/keyboard'
+import { useLoad } from '../../common/use-load'
 import { session } from '../../common/session'
 import ConfirmAcceptance from './ConfirmAcceptance.vue'
 import RequestSupplement from './RequestSupplement.vue'
@@ -43,8 +43,10 @@ import { inOrder, filingPath, queue, queueHome } from './queue'
 const props = defineProps<{ organisation: string; reference: string }>()
 const router = useRouter()
 const path = computed(() => ({ organisation: props.organisation, reference: props.reference }))
-const { data, error, isLoading, reload, follow } = useLoad(() =>
-  unwrap(court.GET('/api/filings/{organisation}/{reference}', { params: { path: path.value } })),
+const { data, error, isLoading, reload, startPolling } = useLoad(() =>
+  getDataOrThrow(
+    court.GET('/api/filings/{organisation}/{reference}', { params: { path: path.value } }),
+  ),
 )
 const { chosen, litChecks, litItems, pickCheck, pickFigure, pickItem, begin } = useLinkedPanes(data)
 const panes = ref<HTMLElement>()
@@ -59,7 +61,7 @@ watch(path, () => {
   sheet.value = ''
   void reload()
 })
-watch(sentTimes, reload)
+watch(sendAttemptCount, reload)
 watch(sheet, () => closeDropdowns())
 let seen = ''
 watch(data, (filing) => {
@@ -78,7 +80,7 @@ watch(chosen, async () => {
   }
 })
 // Poll for the case number, which the case system assigns a few seconds after registration.
-follow(3, () => data.value?.view === 'approved')
+startPolling(3, () => data.value?.view === 'approved')
 
 const name = computed(() => defendantsOf(data.value))
 const fileAt = (sm3: string) => `/api${filingPath(path.value)}/files/${sm3}`
@@ -166,7 +168,7 @@ const accept = () => {
   if (open.value.length) sheet.value = 'open'
   else acceptAnyway()
 }
-useKeys({
+useKeyboardShortcuts({
   a: accept,
   s: () => toggle('supplement'),
   t: () => toggle('transfer'),
@@ -260,7 +262,7 @@ useKeys({
         <ChecksPane :checks="data.checks" :lit="litChecks" @pick="pickCheck" />
         <div v-if="data.records && data.records.result !== 'none'" class="records">
           <h3>还款记录完整性</h3>
-          <Completeness :records="data.records" />
+          <LoanRecordsCompleteness :records="data.records" />
         </div>
       </section>
       <section class="panel" aria-label="起诉状" tabindex="0">
@@ -268,7 +270,7 @@ useKeys({
           起诉状
           <FiledPapers :filing="data" :file-at="fileAt" />
         </h2>
-        <Paper
+        <CourtDocument
           v-if="data.complaint"
           :paper="data.complaint"
           :active="chosen.sources"

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import StatusBadge from '../../common/StatusBadge.vue'
-import { monthDay, yuan } from '../../common/format'
+import { monthDay, formatYuan } from '../../common/format'
 import { isPending } from './pending-actions'
 import { nameOf, filingPath, stateOf, type Filing } from './queue'
 
@@ -17,7 +17,7 @@ defineProps<{ filing: Filing; isOn: boolean }>()
     </td>
     <td class="soft" :title="filing.plaintiffs.join('、')">{{ filing.plaintiffs[0] }}</td>
     <td class="soft">{{ filing.kind_label }}</td>
-    <td class="right num">{{ filing.amount ? yuan(filing.amount) : '' }}</td>
+    <td class="right num">{{ filing.amount ? formatYuan(filing.amount) : '' }}</td>
     <td>
       <StatusBadge v-if="filing.evidence === 0" tone="wait" plain>无证据</StatusBadge>
       <StatusBadge v-else-if="filing.verified < filing.evidence" tone="warn" plain

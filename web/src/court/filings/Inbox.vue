@@ -2,14 +2,14 @@
 import { computed, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import EmptyState from '../../common/EmptyState.vue'
-import { sentTimes } from '../../common/pending-actions'
-import { unwrap } from '../../common/client'
-import { daysBetween, daysLeftText, monthDay, weekday } from '../../common/format'
-import { useKeys } from '../../common/keyboard'
-import { useLoad } from '../../common/load'
-import { may, session } from '../../common/session'
-import ListOutput from '../../common/ListOutput.vue'
-import { describeFilter, type Column } from '../../common/list-output'
+import { sendAttemptCount } from '../../common/pending-actions'
+import { getDataOrThrow } from '../../common/client'
+import { daysBetween, daysLeftText, monthDay, chineseWeekday } from '../../common/format'
+import { useKeyboardShortcuts } from '../../common/keyboard'
+import { useLoad } from '../../common/use-load'
+import { hasPermission, session } from '../../common/session'
+import ListExportButtons from '../../common/ListExportButtons.vue'
+import { joinFilterLabels, type ExportColumn } from '../../common/list-export'
 import Appeals from '../appeals/Appeals.vue'
 import { court } from '../client'
 import FilingRow from './FilingRow.vue'
@@ -39,8 +39,8 @@ const sought = computed(() =>
 const ask = (rows?: 'all') => {
   const body = { q: sought.value }
   return body.q
-    ? unwrap(court.POST('/api/inbox/find', { params: { query: { rows } }, body }))
-    : unwrap(court.GET('/api/inbox', { params: { query: { view: props.view, rows } } }))
+    ? getDataOrThrow(court.POST('/api/inbox/find', { params: { query: { rows } }, body }))
+    : getDataOrThrow(court.GET('/api/inbox', { params: { query: { view: props.view, rows } } }))
 }
 const { data, error, isLoading, reload } = useLoad(() => ask(), 30)
 /** The number of search results that this court has transferred to other courts. */
@@ -57,7 +57,7 @@ watch([() => props.view, sought], () => {
   most.value = STEP
   void reload()
 })
-watch(sentTimes, reload)
+watch(sendAttemptCount, reload)
 
 const all = computed(() => data.value?.filings ?? [])
 const hasDays = computed(() => !sought.value && /decide|supplement/.test(props.view))
@@ -132,17 +132,19 @@ const move = (n: number) => {
   at.value = Math.max(0, Math.min(shown.value.length - 1, at.value + n))
   document.getElementById(`row-${at.value}`)?.scrollIntoView({ block: 'nearest' })
 }
-const canBatch = computed(() => props.view === 'decide' && !sought.value && may('desk.decide'))
-useKeys({
+const canBatch = computed(
+  () => props.view === 'decide' && !sought.value && hasPermission('desk.decide'),
+)
+useKeyboardShortcuts({
   b: () => canBatch.value && router.push('/batches'),
   j: () => move(1),
   k: () => move(-1),
   Enter: () => open(shown.value[at.value]),
 })
 const dayName = (due: string, n: number) =>
-  n < 0 ? '已超期' : n === 0 ? '今日到期' : `${monthDay(due)}，星期${weekday(due)}到期`
+  n < 0 ? '已超期' : n === 0 ? '今日到期' : `${monthDay(due)}，星期${chineseWeekday(due)}到期`
 
-const COLUMNS: Column<Filing>[] = [
+const COLUMNS: ExportColumn<Filing>[] = [
   ['被告', (f) => f.defendants.join('、')],
   ['原告', (f) => f.plaintiffs.join('、')],
   ['案号或编号', (f) => f.case_number ?? f.reference],
@@ -162,13 +164,13 @@ const fetchAll = async () => filtered((await ask('all')).filings)
       <h1>{{ data ? heading : '立案审查' }}</h1>
       <p class="soft">{{ context }}</p>
     </div>
-    <ListOutput
+    <ListExportButtons
       v-if="shown.length"
       name="立案申请"
       :rows="fetchAll"
       :columns="COLUMNS"
       class="push"
-      :filter="describeFilter(sought && `含“${sought}”`, kind && found[0]?.kind_label)"
+      :filter="joinFilterLabels(sought && `含“${sought}”`, kind && found[0]?.kind_label)"
     />
     <el-button v-if="canBatch && shown.length" class="batch" @click="router.push('/batches')"
       >批量登记<kbd>B</kbd></el-button

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { useKeys } from '../../common/keyboard'
+import { useKeyboardShortcuts } from '../../common/keyboard'
 import { monthDay } from '../../common/format'
 import type { FilingReviewData } from './review'
 import ActionPanel from '../ui/ActionPanel.vue'
@@ -13,7 +13,7 @@ defineProps<{ cases: FilingReviewData['cases'] }>()
 const emit = defineEmits<{ send: [number: string]; close: [] }>()
 const number = ref('')
 const send = () => number.value && emit('send', number.value)
-useKeys({ Enter: send, Escape: () => emit('close') })
+useKeyboardShortcuts({ Enter: send, Escape: () => emit('close') })
 </script>
 
 <template>

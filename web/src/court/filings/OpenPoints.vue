@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { unwrap } from '../../common/client'
-import { useLoad } from '../../common/load'
+import { getDataOrThrow } from '../../common/client'
+import { useLoad } from '../../common/use-load'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { problemsOf } from './filing-problems'
 import { casePaperUrl } from '../cases/cases'
@@ -13,7 +13,9 @@ import { court } from '../client'
  */
 const props = defineProps<{ organisation: string; reference: string }>()
 const { data, error } = useLoad(() =>
-  unwrap(court.GET('/api/filings/{organisation}/{reference}', { params: { path: { ...props } } })),
+  getDataOrThrow(
+    court.GET('/api/filings/{organisation}/{reference}', { params: { path: { ...props } } }),
+  ),
 )
 const points = computed(() => (data.value ? problemsOf(data.value) : []))
 </script>

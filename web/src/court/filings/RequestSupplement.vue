@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { numberKeys, useKeys } from '../../common/keyboard'
+import { digitShortcuts, useKeyboardShortcuts } from '../../common/keyboard'
 import type { FilingReviewData } from './review'
 import ActionPanel from '../ui/ActionPanel.vue'
 
@@ -30,8 +30,8 @@ const toggle = (i: number) => {
     ? reasons.value.filter((r) => r !== code)
     : [...reasons.value, code]
 }
-useKeys({
-  ...numberKeys(toggle),
+useKeyboardShortcuts({
+  ...digitShortcuts(toggle),
   Enter: send,
   Escape: () => emit('close'),
 })

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { useKeys } from '../../common/keyboard'
+import { useKeyboardShortcuts } from '../../common/keyboard'
 import ChooseCourt from '../ui/ChooseCourt.vue'
 import type { FilingReviewData } from './review'
 import ActionPanel from '../ui/ActionPanel.vue'
@@ -17,7 +17,7 @@ const send = () => {
   const court = props.filing.courts.find((c) => c.code === to.value)
   if (court) emit('send', { court: court.code, text: text.value.trim() }, court.name)
 }
-useKeys({ Enter: send, Escape: () => emit('close') })
+useKeyboardShortcuts({ Enter: send, Escape: () => emit('close') })
 </script>
 
 <template>

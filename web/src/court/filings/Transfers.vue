@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { watch } from 'vue'
 import EmptyState from '../../common/EmptyState.vue'
-import { sentTimes } from '../../common/pending-actions'
-import { unwrap } from '../../common/client'
+import { sendAttemptCount } from '../../common/pending-actions'
+import { getDataOrThrow } from '../../common/client'
 import { longDate } from '../../common/format'
-import { useLoad } from '../../common/load'
-import ListOutput from '../../common/ListOutput.vue'
-import type { Column } from '../../common/list-output'
+import { useLoad } from '../../common/use-load'
+import ListExportButtons from '../../common/ListExportButtons.vue'
+import type { ExportColumn } from '../../common/list-export'
 import { court } from '../client'
 import { nameOf } from './queue'
 
@@ -17,17 +17,17 @@ import { nameOf } from './queue'
 const props = defineProps<{ sought?: string }>()
 const found = defineModel<number>('found')
 const ask = (rows?: 'all') =>
-  unwrap(
+  getDataOrThrow(
     court.POST('/api/transfers/find', {
       params: { query: { rows } },
       body: { q: props.sought ?? '' },
     }),
   )
 const { data, error, reload } = useLoad(() => ask())
-watch([() => props.sought, sentTimes], reload)
+watch([() => props.sought, sendAttemptCount], reload)
 watch(data, (now) => (found.value = now?.transfers.length ?? 0))
 
-const COLUMNS: Column<NonNullable<typeof data.value>['transfers'][number]>[] = [
+const COLUMNS: ExportColumn<NonNullable<typeof data.value>['transfers'][number]>[] = [
   ['日期', (one) => one.at, 'date'],
   ['被告', (one) => one.defendants.join('、')],
   ['编号', (one) => one.reference],
@@ -40,7 +40,7 @@ const fetchAll = async () => (await ask('all')).transfers
 
 <template>
   <div v-if="!sought" class="top">
-    <ListOutput
+    <ListExportButtons
       v-if="data?.transfers.length"
       name="移送记录"
       :rows="fetchAll"

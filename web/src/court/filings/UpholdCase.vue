@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { useKeys } from '../../common/keyboard'
+import { useKeyboardShortcuts } from '../../common/keyboard'
 import ActionPanel from '../ui/ActionPanel.vue'
 
 /** The form by which a judge lets a case proceed after the clerk has referred it for review. */
 const emit = defineEmits<{ send: [reason: string]; close: [] }>()
 const reason = ref('')
 const send = () => reason.value.trim() && emit('send', reason.value.trim())
-useKeys({ Escape: () => emit('close') })
+useKeyboardShortcuts({ Escape: () => emit('close') })
 </script>
 
 <template>

@@ -1,13 +1,13 @@
 import type { components } from '../../api/court'
 import {
-  cameBack,
+  undoneOrRefusedActions,
   queueAction,
-  isPending as isPageHeld,
+  hasPendingAction as isPageHeld,
   refused,
-  sentTimes,
-  type Action,
+  sendAttemptCount,
+  type UndoableRequest,
 } from '../../common/pending-actions'
-import { unwrap } from '../../common/client'
+import { getDataOrThrow } from '../../common/client'
 import { court } from '../client'
 import { filingPath } from './queue'
 
@@ -35,9 +35,14 @@ export const isPending = (filing: FilingKey): boolean => isPageHeld(filingPath(f
 const decided = new Set<string>()
 /** Whether the user has decided this filing in this tab. The server's list may not show it yet. */
 export const isDecided = (filing: FilingKey): boolean =>
-  decided.has(filingPath(filing)) && !cameBack.has(filingPath(filing))
+  decided.has(filingPath(filing)) && !undoneOrRefusedActions.has(filingPath(filing))
 
-const actionOf = (filing: FilingAtVersion, says: string, verb: string, body: object): Action => {
+const actionOf = (
+  filing: FilingAtVersion,
+  says: string,
+  verb: string,
+  body: object,
+): UndoableRequest => {
   const { name, version } = filing
   const page = filingPath(filing)
   const before = { url: `/api${page}`, says: { version } }
@@ -58,7 +63,7 @@ export const queueCorrection = (
 ): void => queueAction({ ...actionOf(filing, says, 'corrections', correction), isPersonal: true })
 /** The user's input for a correction that was undone or refused. */
 export const previousCorrectionInput = (filing: FilingKey): Partial<Correction> => {
-  const act = cameBack.get(filingPath(filing))
+  const act = undoneOrRefusedActions.get(filingPath(filing))
   return act?.url.endsWith('/corrections') ? act.body : {}
 }
 
@@ -91,13 +96,13 @@ export const sendPaper = async (
   paper: File,
 ): Promise<boolean> => {
   try {
-    await unwrap(postPaper(filing, act, text, paper))
+    await getDataOrThrow(postPaper(filing, act, text, paper))
     return true
   } catch (refusal) {
     const why = (refusal as Error).message
-    refused.push({ act: { says, name: filing.name, page: filingPath(filing) }, why })
+    refused.push({ request: { says, name: filing.name, page: filingPath(filing) }, why })
     return false
   } finally {
-    sentTimes.value++
+    sendAttemptCount.value++
   }
 }

@@ -1,6 +1,6 @@
 import { computed, ref, type Ref } from 'vue'
 import type { components } from '../../api/court'
-import type { SelectedFact } from '../../common/paper'
+import type { ClickedDocumentFact } from '../../common/court-document'
 import { nameOf } from './queue'
 
 type Schemas = components['schemas']
@@ -66,7 +66,7 @@ export const useLinkedPanes = (filing: Ref<FilingReviewData | undefined>) => {
     litChecks,
     litItems,
     pickCheck,
-    pickFigure: (f: SelectedFact) =>
+    pickFigure: (f: ClickedDocumentFact) =>
       (chosen.value = { sources: f.sources, evidence: f.evidence, rows: [] }),
     pickItem: (e: Exhibit) => chooseItem(e.number),
     /** Selects the filing's worst problem, if it has any. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, reactive, ref } from 'vue'
-import { sentTimes } from '../../common/pending-actions'
-import { unwrap } from '../../common/client'
+import { sendAttemptCount } from '../../common/pending-actions'
+import { getDataOrThrow } from '../../common/client'
 import DayField from '../../common/DayField.vue'
 import { monthDay } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
@@ -67,9 +67,9 @@ const send = () =>
           ),
       }))
       .filter((one) => one.parties.length)
-    await unwrap(court.POST('/api/attendance', { body: { cases } }))
+    await getDataOrThrow(court.POST('/api/attendance', { body: { cases } }))
     changes.clear()
-    sentTimes.value++
+    sendAttemptCount.value++
     emit('entered')
   })
 </script>

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { monthDay } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { may } from '../../common/session'
+import { hasPermission } from '../../common/session'
 import AttendanceTable from './AttendanceTable.vue'
 import { hasNoPanel, useAttendance } from '../cases/case-queries'
 
@@ -14,7 +14,7 @@ const { data, error } = useAttendance(props)
  * listed beside the draft judgment. Decisions that await the judge are left out.
  */
 const obstacles = computed(() =>
-  may('desk.find')
+  hasPermission('desk.find')
     ? []
     : (data.value?.obstacles.filter((o) => hasNoPanel(o) && o.code !== 'pending') ?? []),
 )

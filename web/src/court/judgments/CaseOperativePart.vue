@@ -2,9 +2,9 @@
 import { computed, ref } from 'vue'
 import type { components } from '../../api/court'
 import type { Values } from '../../bank/ui/types'
-import { sentTimes } from '../../common/pending-actions'
-import { unwrap } from '../../common/client'
-import { longDate, yuan } from '../../common/format'
+import { sendAttemptCount } from '../../common/pending-actions'
+import { getDataOrThrow } from '../../common/client'
+import { longDate, formatYuan } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { casePaperUrl, type Case } from '../cases/cases'
 import { court } from '../client'
@@ -26,7 +26,9 @@ const error = ref('')
 const open = async (kind?: Schemas['OperativeKind']) => {
   error.value = ''
   try {
-    form.value = await unwrap(court.GET(URL, { params: { path: path.value, query: { kind } } }))
+    form.value = await getDataOrThrow(
+      court.GET(URL, { params: { path: path.value, query: { kind } } }),
+    )
   } catch (refused) {
     error.value = (refused as Error).message
   }
@@ -35,8 +37,8 @@ const open = async (kind?: Schemas['OperativeKind']) => {
 const send = (answers: Values) => {
   const { kind, version } = form.value!
   const body = { ...answers, kind, version: Math.max(version, props.one.version) }
-  return unwrap(court.POST(URL, { params: { path: path.value }, body })).finally(
-    () => sentTimes.value++,
+  return getDataOrThrow(court.POST(URL, { params: { path: path.value }, body })).finally(
+    () => sendAttemptCount.value++,
   )
 }
 /** Closes the form and scrolls to the top of the page, where the case's next step is shown. */
@@ -49,34 +51,37 @@ const facts = computed(() => {
   if (!part.value) return []
   const { later_interest: later, fee, late_penalty: late, next } = part.value
   const rows: [string, string][] = [
-    ...part.value.sums.map((sum): [string, string] => [sum.what, `${yuan(sum.amount)} 元`]),
-    ['合计', `${yuan(part.value.total)} 元（计至${longDate(part.value.counted_until)}）`],
+    ...part.value.sums.map((sum): [string, string] => [sum.what, `${formatYuan(sum.amount)} 元`]),
+    ['合计', `${formatYuan(part.value.total)} 元（计至${longDate(part.value.counted_until)}）`],
   ]
-  if (next) rows.unshift(['下一期', `${longDate(next.on)}前支付 ${yuan(next.amount)} 元`])
+  if (next) rows.unshift(['下一期', `${longDate(next.on)}前支付 ${formatYuan(next.amount)} 元`])
   if (!later) rows.push(['后续利息', '不再计息'])
   else {
     for (const { on, base, rate } of later.rates)
-      rows.push(['后续利息', `以${on} ${yuan(base)} 元为基数，按${rate}计至${later.until}`])
+      rows.push(['后续利息', `以${on} ${formatYuan(base)} 元为基数，按${rate}计至${later.until}`])
     for (const { on, amount } of later.bases)
-      rows.push(['分段计息', `至${longDate(on)}，按本金 ${yuan(amount)} 元计息`])
+      rows.push(['分段计息', `至${longDate(on)}，按本金 ${formatYuan(amount)} 元计息`])
   }
   if (part.value.days !== undefined) rows.push(['履行期限', `生效后 ${part.value.days} 日内`])
   for (const { number, on, named_on, amount } of part.value.instalments) {
     const moved = named_on ? `（${longDate(named_on)}为休假日，顺延）` : ''
-    rows.push([`第 ${number} 期`, `${longDate(on)}前支付 ${yuan(amount)} 元${moved}`])
+    rows.push([`第 ${number} 期`, `${longDate(on)}前支付 ${formatYuan(amount)} 元${moved}`])
   }
   if (part.value.is_accelerated !== undefined)
     rows.push(['任一期未付', part.value.is_accelerated ? '其余各期一并到期' : '只能执行到期的各期'])
-  if (late?.sum) rows.push(['逾期违约金', `${yuan(late.sum)} 元`])
+  if (late?.sum) rows.push(['逾期违约金', `${formatYuan(late.sum)} 元`])
   if (late?.rate)
     rows.push(['逾期利率', late.rate + (late.from ? `，自${longDate(late.from)}起` : '')])
   for (const party of part.value.liable) {
     const limit = party.max ?? party.max_principal
-    const most = limit ? `，${party.max ? '最高' : '本金最高'} ${yuan(limit)} 元` : ''
+    const most = limit ? `，${party.max ? '最高' : '本金最高'} ${formatYuan(limit)} 元` : ''
     rows.push([party.name, party.label + most])
   }
   const way = fee.direct ? '直接向原告支付' : '向法院交纳'
-  rows.push(['诉讼费', `${yuan(fee.total)} 元，被告负担 ${yuan(fee.defendants)} 元，${way}`])
+  rows.push([
+    '诉讼费',
+    `${formatYuan(fee.total)} 元，被告负担 ${formatYuan(fee.defendants)} 元，${way}`,
+  ])
   if (part.value.other) rows.push(['其他判项', part.value.other])
   return rows
 })

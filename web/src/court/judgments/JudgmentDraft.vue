@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, reactive, watch } from 'vue'
 import type { components } from '../../api/court'
-import { sentTimes } from '../../common/pending-actions'
-import { saveResponse, unwrap } from '../../common/client'
-import { yuan } from '../../common/format'
-import { useLoad } from '../../common/load'
+import { sendAttemptCount } from '../../common/pending-actions'
+import { downloadResponseAsFile, getDataOrThrow } from '../../common/client'
+import { formatYuan } from '../../common/format'
+import { useLoad } from '../../common/use-load'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { casePagePath } from '../cases/cases'
 import { court } from '../client'
@@ -30,8 +30,10 @@ const ROUTE = '/api/cases/{organisation}/{reference}/judgment'
 const params = () => ({
   path: { organisation: props.one.organisation, reference: props.one.reference },
 })
-const { data, error, reload } = useLoad(() => unwrap(court.GET(ROUTE, { params: params() })))
-watch([sentTimes, () => props.revision], reload)
+const { data, error, reload } = useLoad(() =>
+  getDataOrThrow(court.GET(ROUTE, { params: params() })),
+)
+watch([sendAttemptCount, () => props.revision], reload)
 
 const stored = computed(() => ({
   days: String(data.value?.days ?? ''),
@@ -70,9 +72,9 @@ const { isSending, refusal, attempt } = useSending()
 const download = () =>
   attempt(async () => {
     if (JSON.stringify(choices) !== JSON.stringify(stored.value))
-      data.value = await unwrap(court.POST(ROUTE, { params: params(), body: choices }))
+      data.value = await getDataOrThrow(court.POST(ROUTE, { params: params(), body: choices }))
     const name = `${props.one.case_number ?? props.one.reference}判决书草稿.docx`
-    await saveResponse(`/api${casePagePath(props.one)}/judgment.docx`, undefined, name)
+    await downloadResponseAsFile(`/api${casePagePath(props.one)}/judgment.docx`, undefined, name)
   })
 </script>
 
@@ -98,11 +100,11 @@ const download = () =>
           <input v-model="choices.days" inputmode="numeric" required />
         </label>
         <label
-          >被告负担的受理费（共 {{ yuan(data.fee.total) }} 元）
+          >被告负担的受理费（共 {{ formatYuan(data.fee.total) }} 元）
           <input
             v-model="choices.fee"
             inputmode="decimal"
-            :placeholder="`不填的，按建议的 ${yuan(data.fee.proposed)} 元`"
+            :placeholder="`不填的，按建议的 ${formatYuan(data.fee.proposed)} 元`"
           />
         </label>
         <p class="wide">

@@ -2,10 +2,10 @@
 import { computed, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import EmptyState from '../../common/EmptyState.vue'
-import { unwrap } from '../../common/client'
-import { dayOf, yuan } from '../../common/format'
-import { useLoad } from '../../common/load'
-import { may, session } from '../../common/session'
+import { getDataOrThrow } from '../../common/client'
+import { formatDateWithYearIfFar, formatYuan } from '../../common/format'
+import { useLoad } from '../../common/use-load'
+import { hasPermission, session } from '../../common/session'
 import CaseListTabs from '../cases/CaseListTabs.vue'
 import CaseName from '../cases/CaseName.vue'
 import { court } from '../client'
@@ -20,7 +20,9 @@ import SittingObstacles from '../sitting/SittingObstacles.vue'
 const STAGES = { heard: '已开庭', scheduled: '未开庭', judged: '已判决，待确认或送达' }
 const route = useRoute()
 const router = useRouter()
-const { data, error, isLoading, reload } = useLoad(() => unwrap(court.GET('/api/judgments')))
+const { data, error, isLoading, reload } = useLoad(() =>
+  getDataOrThrow(court.GET('/api/judgments')),
+)
 const today = computed(() => session.value?.today ?? '')
 
 const stage = computed(
@@ -93,7 +95,9 @@ const begin = () =>
           >{{ dayName
           }}<select :value="day" @change="show({ on: valueOf($event) })">
             <option value="">全部</option>
-            <option v-for="one in days" :key="one" :value="one">{{ dayOf(today, one) }}</option>
+            <option v-for="one in days" :key="one" :value="one">
+              {{ formatDateWithYearIfFar(today, one) }}
+            </option>
           </select></label
         >
         <label v-if="judges.length > 1"
@@ -134,12 +138,12 @@ const begin = () =>
               </td>
               <td><CaseName :one="row" /></td>
               <td>
-                {{ dayOf(today, row.on) }}
-                <p v-if="!may('desk.rule') || !row.judge" class="soft">
+                {{ formatDateWithYearIfFar(today, row.on) }}
+                <p v-if="!hasPermission('desk.rule') || !row.judge" class="soft">
                   {{ row.judge ?? '未分案' }}
                 </p>
               </td>
-              <td class="num right">{{ row.amount && yuan(row.amount) }}</td>
+              <td class="num right">{{ row.amount && formatYuan(row.amount) }}</td>
               <td>
                 <span v-if="errors.has(keyOf(row))" role="alert"
                   >检查失败：{{ errors.get(keyOf(row)) }}

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, shallowRef } from 'vue'
-import { held, queueAction } from '../../common/pending-actions'
+import { pendingActions, queueAction } from '../../common/pending-actions'
 import { monthDay } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { may } from '../../common/session'
+import { hasPermission } from '../../common/session'
 import { casePagePath, casePaperUrl, type Step } from '../cases/cases'
 import ChallengeList from './ChallengeList.vue'
 import EnterRuling from './EnterRuling.vue'
@@ -72,7 +72,9 @@ const enterFinal = () =>
     known: { court: forum.value?.court },
   })
 const actsAt = computed(() => `/api${filingPath(props)}/acts`)
-const isTransferHeld = computed(() => held.some(({ act }) => act.url === actsAt.value))
+const isTransferHeld = computed(() =>
+  pendingActions.some(({ request: act }) => act.url === actsAt.value),
+)
 const transfer = ({ defendants, version, jurisdiction }: Rulings) =>
   queueAction({
     says: `移送${jurisdiction.court}`,
@@ -101,14 +103,14 @@ const transfer = ({ defendants, version, jurisdiction }: Rulings) =>
           >
           <template v-if="r === forum">
             <p>{{ consequenceOf(data.jurisdiction) }}</p>
-            <el-button v-if="!r.is_complete && may('desk.rule')" @click="complete(r)"
+            <el-button v-if="!r.is_complete && hasPermission('desk.rule')" @click="complete(r)"
               >补全裁定</el-button
             >
             <el-button v-if="data.jurisdiction.stage === 'appealed'" @click="enterFinal"
               >登记二审裁定</el-button
             >
             <el-button
-              v-if="data.jurisdiction.stage === 'to_transfer' && may('desk.decide')"
+              v-if="data.jurisdiction.stage === 'to_transfer' && hasPermission('desk.decide')"
               type="primary"
               :disabled="isTransferHeld"
               @click="transfer(data)"

@@ -2,7 +2,7 @@
 import { shallowRef } from 'vue'
 import { monthDay } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { may } from '../../common/session'
+import { hasPermission } from '../../common/session'
 import { queueStep, isStepPending } from '../cases/cases'
 import { defendantFileAt } from '../defendants/defendants'
 import EnterRuling from './EnterRuling.vue'
@@ -31,14 +31,14 @@ const fileOf = ({ party = 0, paper = 0 }: Challenge) =>
       <p class="soft">{{ c.text }}</p>
       <p class="no-print">
         <el-button
-          v-if="may('desk.rule')"
+          v-if="hasPermission('desk.rule')"
           type="primary"
           :disabled="isStepPending(one, withdrawalOf(c))"
           @click="ruling = c"
           >作出裁定</el-button
         >
         <el-button
-          v-if="c.party && may('desk.enter')"
+          v-if="c.party && hasPermission('desk.enter')"
           :disabled="isStepPending(one, withdrawalOf(c))"
           @click="queueStep(one, '登记撤回异议', withdrawalOf(c))"
           >登记撤回异议</el-button

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, reactive, ref } from 'vue'
 import DayField from '../../common/DayField.vue'
-import { useKeys } from '../../common/keyboard'
+import { useKeyboardShortcuts } from '../../common/keyboard'
 import { session } from '../../common/session'
 import { sendStep } from '../cases/cases'
 import PickPdf from '../ui/PickPdf.vue'
@@ -40,7 +40,7 @@ const send = async () => {
   if (await sendStep(props.one, '登记管辖裁定', step, paper.value!)) emit('close')
   isSending.value = false
 }
-useKeys({ Escape: () => emit('close') })
+useKeyboardShortcuts({ Escape: () => emit('close') })
 </script>
 
 <template>

@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import EmptyState from '../../common/EmptyState.vue'
-import { may } from '../../common/session'
+import { hasPermission } from '../../common/session'
 import AttendanceTable from '../judgments/AttendanceTable.vue'
 import {
   casesIn,
@@ -45,7 +45,7 @@ const apart = computed(() => cases.value.filter((one) => one.stage === 'apart'))
 const done = computed(() => cases.value.filter((one) => one.stage === 'done').length)
 
 const steps = computed(() =>
-  STEPS.filter(({ act }) => may(act)).map((step) => ({
+  STEPS.filter(({ act }) => hasPermission(act)).map((step) => ({
     ...step,
     left: cases.value.filter(step.waits).length,
   })),

@@ -4,9 +4,9 @@ import type { components } from '../../api/court'
 import PaperPages from '../../bank/judgment/PaperPages.vue'
 import { askedFields, type Field, type Values } from '../../bank/ui/types'
 import EmptyState from '../../common/EmptyState.vue'
-import { Refusal, unwrap } from '../../common/client'
-import { longDate, yuan } from '../../common/format'
-import { useKeys } from '../../common/keyboard'
+import { ApiError, getDataOrThrow } from '../../common/client'
+import { longDate, formatYuan } from '../../common/format'
+import { useKeyboardShortcuts } from '../../common/keyboard'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { casePagePath, casePaperUrl } from '../cases/cases'
 import { court } from '../client'
@@ -46,7 +46,7 @@ const load = async () => {
   isEditing.value = isPaperShown.value = false
   if (!one.value) return
   try {
-    const answer = await unwrap(court.GET(URL, { params: { path: pathOf(one.value) } }))
+    const answer = await getDataOrThrow(court.GET(URL, { params: { path: pathOf(one.value) } }))
     if (own === asked) form.value = answer
   } catch (refused) {
     if (own === asked) error.value = (refused as Error).message
@@ -84,7 +84,7 @@ const isConfirmable = computed(
   () => !!form.value?.comparison?.is_matching && !unfilled.value.length,
 )
 const formatField = ({ kind, known: text = '' }: Field) =>
-  kind === 'money' ? `${yuan(text)} 元` : kind === 'date' ? longDate(text) : text
+  kind === 'money' ? `${formatYuan(text)} 元` : kind === 'date' ? longDate(text) : text
 
 /**
  * Confirms the judgment's orders. If the case has changed meanwhile but its PDF has not, the form
@@ -95,11 +95,11 @@ const send = async (answers: Values) => {
   const params = { path: pathOf(sent) }
   const body = { ...answers, kind: seen.kind, version: seen.version }
   try {
-    await unwrap(court.POST(URL, { params, body }))
+    await getDataOrThrow(court.POST(URL, { params, body }))
     confirmed.value = numberOf(sent)
   } catch (refused) {
-    if (!(refused instanceof Refusal) || refused.status !== 409) throw refused
-    const now = isEditing.value ? await unwrap(court.GET(URL, { params })) : undefined
+    if (!(refused instanceof ApiError) || refused.status !== 409) throw refused
+    const now = isEditing.value ? await getDataOrThrow(court.GET(URL, { params })) : undefined
     if (now && now.paper === seen.paper) seen.version = now.version
     else await load()
     throw refused
@@ -118,7 +118,7 @@ const confirm = () => {
 const move = (by: number) => {
   if (!isSending.value && !isEditing.value) place.value = Math.max(0, at.value + by)
 }
-useKeys({ y: confirm, j: () => move(1), k: () => move(-1) })
+useKeyboardShortcuts({ y: confirm, j: () => move(1), k: () => move(-1) })
 </script>
 
 <template>

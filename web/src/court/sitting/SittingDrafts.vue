@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, reactive, ref } from 'vue'
 import EmptyState from '../../common/EmptyState.vue'
-import { saveResponse, unwrap } from '../../common/client'
-import { yuan } from '../../common/format'
+import { downloadResponseAsFile, getDataOrThrow } from '../../common/client'
+import { formatYuan } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { session } from '../../common/session'
 import CaseName from '../cases/CaseName.vue'
@@ -29,7 +29,11 @@ const isSaved = ref(false)
 const download = () =>
   attempt(async () => {
     const name = `判决书草稿_${session.value?.today}.zip`
-    await saveResponse('/api/judgments/drafts', { cases: undecided.value.map(pathOf) }, name)
+    await downloadResponseAsFile(
+      '/api/judgments/drafts',
+      { cases: undecided.value.map(pathOf) },
+      name,
+    )
     isSaved.value = true
     // Reload the cases, because a new obstacle to judgment may have kept one out of the ZIP.
     await props.refresh(undecided.value)
@@ -44,7 +48,7 @@ const chooseForAll = () =>
   attempt(async () => {
     for (const one of ready.value) {
       const body = { ...choices, fee: one.draft?.fee ?? '' }
-      await unwrap(
+      await getDataOrThrow(
         court.POST('/api/cases/{organisation}/{reference}/judgment', {
           params: { path: pathOf(one) },
           body,
@@ -123,8 +127,8 @@ const chooseForAll = () =>
       <tbody>
         <tr v-for="one in ready" :key="keyOf(one)">
           <td><CaseName :one="one" /></td>
-          <td class="num right">{{ one.amount && yuan(one.amount) }}</td>
-          <td class="num right">{{ yuan(one.draft!.total) }}</td>
+          <td class="num right">{{ one.amount && formatYuan(one.amount) }}</td>
+          <td class="num right">{{ formatYuan(one.draft!.total) }}</td>
           <td>
             生效后 {{ one.draft!.days }} 日内；受理费{{
               one.draft!.direct ? '直接向原告支付' : '向法院交纳'

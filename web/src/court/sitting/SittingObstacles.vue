@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { yuan } from '../../common/format'
+import { formatYuan } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { casePagePath } from '../cases/cases'
 import { panelForObstacle } from '../contest/contest'
@@ -61,7 +61,9 @@ const needs = computed(() => {
   <StatusBadge v-else-if="!isUndecided(one)" tone="wait" plain
     >未排期开庭，或已以其他方式结案</StatusBadge
   >
-  <span v-else-if="one.draft" class="num">可生成草稿，拟判 {{ yuan(one.draft.total) }} 元</span>
+  <span v-else-if="one.draft" class="num"
+    >可生成草稿，拟判 {{ formatYuan(one.draft.total) }} 元</span
+  >
   <span v-else>待法官判决</span>
 </template>
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
-import { postForm, Refusal } from '../../common/client'
+import { postForm, ApiError } from '../../common/client'
 import DayField from '../../common/DayField.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { session } from '../../common/session'
@@ -48,7 +48,7 @@ const upload = async (files: File[], despiteDraft = false) => {
       await props.refresh([await send(file, despiteDraft)])
       entered.value++
     } catch (error) {
-      const isDraft = error instanceof Refusal && error.code === 'draft'
+      const isDraft = error instanceof ApiError && error.code === 'draft'
       refused.value = [...refused.value, { file, why: (error as Error).message, isDraft }]
     }
     left.value--

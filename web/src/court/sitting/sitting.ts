@@ -1,7 +1,7 @@
 import { onUnmounted, shallowReactive } from 'vue'
 import type { LocationQuery, RouteLocationRaw } from 'vue-router'
 import type { components } from '../../api/court'
-import { unwrap } from '../../common/client'
+import { getDataOrThrow } from '../../common/client'
 import { court } from '../client'
 import type { CasePath } from '../defendants/defendants'
 
@@ -65,7 +65,7 @@ export const useSittingCases = (): SittingCases => {
     newest.set(key, own)
     const params = { path: pathOf(one) }
     try {
-      const answer = await unwrap(
+      const answer = await getDataOrThrow(
         court.GET('/api/cases/{organisation}/{reference}/sitting', { params }),
       )
       if (newest.get(key) !== own) return

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import EmptyState from '../../common/EmptyState.vue'
-import { unwrap } from '../../common/client'
+import { getDataOrThrow } from '../../common/client'
 import { monthDay } from '../../common/format'
-import { useLoad } from '../../common/load'
+import { useLoad } from '../../common/use-load'
 import ActionPanel from './ActionPanel.vue'
 import { court } from '../client'
 
@@ -11,7 +11,7 @@ import { court } from '../client'
  * Warns when receipts are not reaching the chain, and offers the import that fixes this. Also lists
  * this court's cases whose filing was lost in a restore. Shows nothing if all is well.
  */
-const { data: state, reload } = useLoad(() => unwrap(court.GET('/api/chain')), 30)
+const { data: state, reload } = useLoad(() => getDataOrThrow(court.GET('/api/chain')), 30)
 const found = ref<{ submissions: number; lost: number; unnoted: number }>()
 const isSure = ref(false)
 const isSending = ref(false)
@@ -40,7 +40,7 @@ const ask = async (confirmed: boolean) => {
   why.value = ''
   try {
     const body = { confirmed, unnoted: isSure.value }
-    const answer = await unwrap(court.POST('/api/import', { body }))
+    const answer = await getDataOrThrow(court.POST('/api/import', { body }))
     found.value = answer.done ? undefined : answer
     await reload()
   } catch (refused) {

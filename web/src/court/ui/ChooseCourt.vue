@@ -1,11 +1,13 @@
 <script setup lang="ts">
-import { numberKeys, useKeys } from '../../common/keyboard'
+import { digitShortcuts, useKeyboardShortcuts } from '../../common/keyboard'
 import type { FilingReviewData } from '../filings/review'
 
 /** Lets the user choose another court. The number keys select among the first ten. */
 const props = defineProps<{ courts: FilingReviewData['courts'] }>()
 const code = defineModel<string>({ required: true })
-useKeys(numberKeys((place) => (code.value = props.courts[place]?.code ?? code.value)))
+useKeyboardShortcuts(
+  digitShortcuts((place) => (code.value = props.courts[place]?.code ?? code.value)),
+)
 </script>
 
 <template>

@@ -7,19 +7,20 @@ const hasInflater = ((): boolean => {
     return false
   }
 })()
-const substitute = () => import('./inflate_fallback')
+const importInflateFallback = () => import('./inflate_fallback')
 
 /** Returns false if the browser cannot decompress natively and the fallback cannot be loaded. */
 export const canInflate = async (): Promise<boolean> =>
-  hasInflater || substitute().then(Boolean, () => false)
+  hasInflater || importInflateFallback().then(Boolean, () => false)
 
 /** Yields the decompressed data in chunks. Throws if the data is damaged. */
-export async function* inflateParts(
-  packed: Blob,
+export async function* inflateInChunks(
+  compressed: Blob,
   format: 'deflate' | 'deflate-raw',
 ): AsyncGenerator<Uint8Array> {
-  if (!hasInflater) return yield* (await substitute()).inflateParts(packed, format)
-  const stream = packed.stream().pipeThrough(new DecompressionStream(format))
+  if (!hasInflater)
+    return yield* (await importInflateFallback()).inflateInChunks(compressed, format)
+  const stream = compressed.stream().pipeThrough(new DecompressionStream(format))
   const reader = stream.getReader()
   try {
     for (let part = await reader.read(); !part.done; part = await reader.read()) yield part.value
@@ -28,10 +29,10 @@ export async function* inflateParts(
   }
 }
 
-export const joined = (parts: Uint8Array[], max = Infinity): Uint8Array<ArrayBuffer> => {
+export const concatBytes = (parts: Uint8Array[], maxBytes = Infinity): Uint8Array<ArrayBuffer> => {
   const out = new Uint8Array(
     Math.min(
-      max,
+      maxBytes,
       parts.reduce((sum, part) => sum + part.length, 0),
     ),
   )
@@ -44,29 +45,29 @@ export const joined = (parts: Uint8Array[], max = Infinity): Uint8Array<ArrayBuf
   return out
 }
 
-const inflateOnce = async (packed: Uint8Array<ArrayBuffer>, max: number) => {
+const inflateUpToLimit = async (compressed: Uint8Array<ArrayBuffer>, maxBytes: number) => {
   const parts: Uint8Array[] = []
   let size = 0
-  for await (const part of inflateParts(new Blob([packed]), 'deflate')) {
+  for await (const part of inflateInChunks(new Blob([compressed]), 'deflate')) {
     parts.push(part)
     size += part.length
-    if (size >= max) break
+    if (size >= maxBytes) break
   }
-  return joined(parts, max)
+  return concatBytes(parts, maxBytes)
 }
 
-/** Decompresses up to `max` bytes of a PDF stream. Returns undefined if the stream is damaged. */
-export const inflate = async (
-  packed: Uint8Array<ArrayBuffer>,
-  max: number,
+/** Decompresses up to `maxBytes` of a PDF stream. Returns undefined if the stream is damaged. */
+export const inflatePdfStream = async (
+  compressed: Uint8Array<ArrayBuffer>,
+  maxBytes: number,
 ): Promise<Uint8Array | undefined> => {
   // Some PDF writers count the line break after a stream as part of the stream. The browser rejects
   // such data, so retry without the line break.
-  for (let rest = packed; ; rest = rest.subarray(0, -1)) {
+  for (let rest = compressed; ; rest = rest.subarray(0, -1)) {
     const isLineEnd =
-      packed.length - rest.length < 2 && /[\r\n]/.test(String.fromCharCode(rest.at(-1) ?? 0))
+      compressed.length - rest.length < 2 && /[\r\n]/.test(String.fromCharCode(rest.at(-1) ?? 0))
     try {
-      return await inflateOnce(rest, max)
+      return await inflateUpToLimit(rest, maxBytes)
     } catch {
       if (!isLineEnd) return undefined
     }

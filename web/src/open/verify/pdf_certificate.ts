@@ -1,19 +1,18 @@
+/**
+ * Extracts the single certificate from a PDF, by the rules of src/document/pdf_read.c. An embedded
+ * file is recognised as a certificate by its name, media type or content.
+ */
 import { PdfFile } from './pdf_file'
 import {
   DAMAGED,
-  Name,
-  Reference,
-  Stream,
+  PdfName,
+  PdfReference,
+  PdfStream,
   UnreadableFileError,
-  isName,
-  type Dictionary,
-  type Value,
+  equalsPdfName,
+  type PdfDictionary,
+  type PdfValue,
 } from './pdf_objects'
-
-/**
- * Extracts the single certificate from a PDF, by the rules of src/document/pdf_read.c. An embedded
- * file counts as a certificate by its name, media type or content.
- */
 
 export const CERTIFICATE_MAX = 4 * 1024 * 1024
 const PDF_MAX = 64 * 1024 * 1024
@@ -25,36 +24,39 @@ const TOO_DEEP = 'the PDF is nested too deeply or has too many objects'
 
 export const NONE_INSIDE = 'there is no certificate in the PDF'
 
-/** Looks for the certificate marker, also in UTF-16, which a text editor may have saved. */
-export const hasMarker = (content: Uint8Array): boolean => {
+/**
+ * Whether the content contains the text that identifies a certificate (MARKER). It is also found in
+ * UTF-16, in case a text editor saved the file in that encoding.
+ */
+export const hasCertificateMarker = (content: Uint8Array): boolean => {
   const isWide = content[0] === 0 || content[1] === 0 || (content[0]! & 0xfe) === 0xfe
   const letters = isWide ? content.filter((byte) => byte !== 0) : content
   return new TextDecoder('latin1').decode(letters).includes(MARKER)
 }
 
-class Search {
+class PdfAttachmentFinder {
   /** The attachments found, keyed by object number, or by the stream itself if it has no number. */
-  readonly found = new Map<number | Stream, { stream: Stream; isCertificate: boolean }>()
+  readonly found = new Map<number | PdfStream, { stream: PdfStream; isCertificate: boolean }>()
   constructor(readonly file: PdfFile) {}
 
-  async note(key: number | Stream, stream: Stream, isNamed: boolean): Promise<void> {
+  async addAttachment(key: number | PdfStream, stream: PdfStream, isNamed: boolean): Promise<void> {
     let one = this.found.get(key)
     if (!one) {
       if (this.found.size === ATTACHMENTS_MAX)
         throw new UnreadableFileError('the PDF has too many attachments')
-      one = { stream, isCertificate: await this.saysSo(stream) }
+      one = { stream, isCertificate: await this.looksLikeCertificate(stream) }
       this.found.set(key, one)
     }
     one.isCertificate ||= isNamed
   }
 
-  async saysSo(stream: Stream): Promise<boolean> {
-    if (isName(this.file.resolve(stream.dictionary.get('Subtype')), MEDIA_TYPE)) return true
+  async looksLikeCertificate(stream: PdfStream): Promise<boolean> {
+    if (equalsPdfName(this.file.resolve(stream.dictionary.get('Subtype')), MEDIA_TYPE)) return true
     const content = await this.file.content(stream, CERTIFICATE_MAX + 1)
-    return content !== undefined && hasMarker(content)
+    return content !== undefined && hasCertificateMarker(content)
   }
 
-  async noteFiles(specification: Dictionary): Promise<void> {
+  async addEmbeddedFiles(specification: PdfDictionary): Promise<void> {
     const files = this.file.resolve(specification.get('EF'))
     if (!(files instanceof Map)) return
     const isNamed = ['UF', 'F', 'DOS', 'Mac', 'Unix'].some((key) => {
@@ -67,45 +69,51 @@ class Search {
     })
     for (const value of files.values()) {
       const stream = this.file.resolve(value)
-      if (stream instanceof Stream)
-        await this.note(value instanceof Reference ? value.id : stream, stream, isNamed)
+      if (stream instanceof PdfStream)
+        await this.addAttachment(value instanceof PdfReference ? value.id : stream, stream, isNamed)
     }
   }
 
   /**
-   * Searches an object's direct contents. Referenced objects are visited separately by `lookAt`.
+   * Searches a PDF value and its nested values for attachments. References to other objects are not
+   * followed, because `searchObject` visits every object anyway.
    */
-  async walk(value: Value, depth: number): Promise<void> {
+  async searchValue(value: PdfValue, depth: number): Promise<void> {
     if (depth > DEPTH_MAX) throw new UnreadableFileError(TOO_DEEP)
-    if (value instanceof Map) await this.noteFiles(value)
+    if (value instanceof Map) await this.addEmbeddedFiles(value)
     const children = Array.isArray(value) ? value : value instanceof Map ? value.values() : []
     for (const child of children) {
-      if (child === null || child instanceof Name || typeof child !== 'object') continue
-      if (!(child instanceof Reference)) await this.walk(child, depth + 1)
+      if (child === null || child instanceof PdfName || typeof child !== 'object') continue
+      if (!(child instanceof PdfReference)) await this.searchValue(child, depth + 1)
       else if (child.id >= this.file.size || child.generation !== 0)
         throw new UnreadableFileError('the PDF refers to objects outside of its list')
     }
   }
 
-  async lookAt(id: number): Promise<void> {
+  async searchObject(id: number): Promise<void> {
     const value = this.file.get(id)
     if (
-      value instanceof Stream &&
-      isName(this.file.resolve(value.dictionary.get('Type')), 'EmbeddedFile')
+      value instanceof PdfStream &&
+      equalsPdfName(this.file.resolve(value.dictionary.get('Type')), 'EmbeddedFile')
     )
-      await this.note(id, value, false)
-    await this.walk(value instanceof Stream ? value.dictionary : value, 1)
+      await this.addAttachment(id, value, false)
+    await this.searchValue(value instanceof PdfStream ? value.dictionary : value, 1)
   }
 }
 
-/** Returns the bytes of the PDF's certificate, or throws Unreadable with the reason. */
-export const certificateOfPdf = async (pdf: Uint8Array<ArrayBuffer>): Promise<Uint8Array> => {
+/**
+ * Returns the bytes of the certificate embedded in a PDF, or throws an UnreadableFileError with the
+ * reason.
+ */
+export const extractCertificateFromPdf = async (
+  pdf: Uint8Array<ArrayBuffer>,
+): Promise<Uint8Array> => {
   if (pdf.length > PDF_MAX) throw new UnreadableFileError('a PDF of more than 64 MiB')
-  let search: Search
+  let search: PdfAttachmentFinder
   try {
-    search = new Search(await PdfFile.open(pdf))
-    await search.walk(search.file.trailer, 1)
-    for (let id = 1; id < search.file.size; id++) await search.lookAt(id)
+    search = new PdfAttachmentFinder(await PdfFile.open(pdf))
+    await search.searchValue(search.file.trailer, 1)
+    for (let id = 1; id < search.file.size; id++) await search.searchObject(id)
   } catch (e) {
     // Any other error, such as a stack overflow, is reported as a damaged file.
     throw e instanceof UnreadableFileError ? e : new UnreadableFileError(DAMAGED)

@@ -1,44 +1,58 @@
+/**
+ * Verifies the files that the user supplied, as `guzheng verify` does. Nothing leaves the browser.
+ */
 import type { Check, Original, Report, Result, Verifier } from 'verify-core'
-import { compare, type Finding } from './compare'
-import type { Dropped } from './dropped'
-import { formatOf, formatOfName, hasFormat, uncomparedReason, type Format } from './format'
-import { classifyDropped, type Certificate, type ClassifiedFiles } from './classify'
+import { findConflictsAndGaps, type EntryConflictOrGap } from './compare_entries'
+import type { DroppedFile } from './dropped_files'
+import {
+  detectFileFormat,
+  guessFileFormat,
+  mayHaveMediaType,
+  whyFileNotComparable,
+  type FileFormat,
+} from './file_format'
+import { classifyDropped, type CertificateFile, type ClassifiedFiles } from './classify_files'
 
-/** Verifies the user's files as `guzheng verify` does. Nothing leaves the browser. */
-
-export interface Correction {
+export interface RecordCorrection {
   id: string
   /**
-   * The corrected field's name. It is null if the certificate does not disclose it, as are the new
-   * value and the reason.
+   * The name of the corrected field. `field`, `value` and `reason` are each null if the
+   * correction's certificate does not disclose them.
    */
   field: string | null
   value: string | null
   reason: string | null
 }
-export interface VerifiedCertificate extends Certificate {
+export interface VerifiedCertificate extends CertificateFile {
   report: Report
-  /** The final result. It overrides `report` if comparing the files or certificates failed. */
+  /**
+   * The final verdict. It can be worse than the one in `report`, if a supplied file could not be
+   * compared or the certificate conflicts with another one.
+   */
   result: Result
-  check: number | null
+  failedCheck: number | null
   reason: string | null
   /** The certificate passed, but a supplied file could not be compared. `reason` says why. */
-  isUncompared: boolean
+  hasUncomparedFile: boolean
   /**
-   * The supplied later records that correct this one. The certificate keeps its recorded values.
+   * The later records, also supplied by the user, that correct this record. This certificate still
+   * shows the uncorrected values.
    */
-  corrections: Correction[]
+  corrections: RecordCorrection[]
 }
-export interface Verification {
+export interface VerificationSummary {
   certificates: VerifiedCertificate[]
-  findings: Finding[]
-  /** With several certificates: the other files that match no original. */
-  strays: string[]
+  findings: EntryConflictOrGap[]
   /**
-   * True if an unmatched file, supplied outside a folder, may be an altered copy of a missing
-   * original.
+   * The paths of the supplied files that match no certificate's original. Filled only if several
+   * certificates were supplied.
    */
-  isAltered: boolean
+  unmatchedFiles: string[]
+  /**
+   * True if a file that the user supplied by itself (not in a folder) matches no certificate and
+   * may be an altered copy of a missing original.
+   */
+  mayHaveAlteredOriginal: boolean
   result: Result
 }
 
@@ -53,8 +67,11 @@ const NAMES: Check['name'][] = [
   'node',
 ]
 
-/** Builds the report for a file that holds no readable certificate. Check 1 fails. */
-const reportOf = (name: string, reason: string): Report => ({
+/**
+ * Builds the report for a file that holds no readable certificate. The report says that the first
+ * check, the certificate's format, failed.
+ */
+const unreadableCertificateReport = (name: string, reason: string): Report => ({
   certificate: name,
   form: 'gzcert',
   result: 'invalid',
@@ -90,30 +107,40 @@ const reportOf = (name: string, reason: string): Report => ({
 })
 
 const folderOf = (path: string) => path.slice(0, path.lastIndexOf('/') + 1)
-const stemOf = (path: string) => path.replace(/(\.gzcert)?(\.pdf|\.zip)?$/, '')
+const stripCertificateExtension = (path: string) => path.replace(/(\.gzcert)?(\.pdf|\.zip)?$/, '')
 
 /**
- * Whether a file in a folder belongs to the certificate by its name. The originals of X.gzcert are
- * X-… or files/X/…, and those of an unpacked package are files/…. The longest matching X wins.
+ * Whether a file's path marks it as an original of this certificate. The originals of X.gzcert are
+ * named X-… or files/X/…, and those of an unpacked evidence package files/…. If several
+ * certificates match, the one with the longest name wins.
  */
-const isNamedFor = (certificate: Certificate, other: Dropped, all: Certificate[]): boolean => {
-  const stem = stemOf(certificate.path)
+const isNamedAfterCertificate = (
+  certificate: CertificateFile,
+  other: DroppedFile,
+  all: CertificateFile[],
+): boolean => {
+  const stem = stripCertificateExtension(certificate.path)
   const folder = folderOf(certificate.path)
   if (other.path.startsWith(`${folder}files/${stem.slice(folder.length)}/`)) return true
   if (stem === `${folder}certificate` && other.path.startsWith(`${folder}files/`)) return true
   const isOf = (name: string) =>
     other.path.startsWith(`${name}-`) && !other.path.slice(name.length).includes('/')
   return (
-    isOf(stem) && !all.some(({ path }) => stemOf(path).length > stem.length && isOf(stemOf(path)))
+    isOf(stem) &&
+    !all.some(
+      ({ path }) =>
+        stripCertificateExtension(path).length > stem.length &&
+        isOf(stripCertificateExtension(path)),
+    )
   )
 }
 
-const isEqual = (a: Uint8Array, b: Uint8Array) =>
+const areBytesEqual = (a: Uint8Array, b: Uint8Array) =>
   a.length === b.length && a.every((byte, i) => byte === b[i])
 
 /** Drops each PDF whose certificate was also supplied as a .gzcert file. */
-const withoutCopies = (all: Certificate[]): Certificate[] => {
-  const plain = new Map<number, Certificate[]>()
+const dropDuplicatePdfCertificates = (all: CertificateFile[]): CertificateFile[] => {
+  const plain = new Map<number, CertificateFile[]>()
   for (const one of all)
     if (one.form === 'gzcert')
       plain.set(one.gzcert.length, [...(plain.get(one.gzcert.length) ?? []), one])
@@ -121,94 +148,100 @@ const withoutCopies = (all: Certificate[]): Certificate[] => {
     (one) =>
       one.form !== 'pdf' ||
       one.unreadable !== undefined ||
-      !plain.get(one.gzcert.length)?.some((other) => isEqual(one.gzcert, other.gzcert)),
+      !plain.get(one.gzcert.length)?.some((other) => areBytesEqual(one.gzcert, other.gzcert)),
   )
 }
 
-interface HashedFile extends Dropped {
+interface HashedFile extends DroppedFile {
   original: Original
-  format: Format
+  format: FileFormat
 }
-type Content = Pick<Original, 'size' | 'sm3' | 'sha256'>
-type DisclosedFile = Content & { media_type: string }
+type FileSizeAndHashes = Pick<Original, 'size' | 'sm3' | 'sha256'>
+type DisclosedFile = FileSizeAndHashes & { media_type: string }
 
-const isSame = (a: Content, b: Content): boolean =>
+const haveSameSizeAndHashes = (a: FileSizeAndHashes, b: FileSizeAndHashes): boolean =>
   a.size === b.size && a.sm3 === b.sm3 && a.sha256 === b.sha256
 
-const filesOf = ({ disclosed }: Report): DisclosedFile[] =>
+const listDisclosedFiles = ({ disclosed }: Report): DisclosedFile[] =>
   Object.entries(disclosed)
     .filter(([name]) => name.startsWith('file/'))
     .map(([, value]) => (value ?? {}) as DisclosedFile)
 
 /** Returns the disclosed files that the user did not supply. */
 const missingOriginals = (report: Report): DisclosedFile[] =>
-  filesOf(report).filter((file) => !report.originals.some((original) => isSame(original, file)))
+  listDisclosedFiles(report).filter(
+    (file) => !report.originals.some((original) => haveSameSizeAndHashes(original, file)),
+  )
 
-const fits = (report: Report, given: Original) => filesOf(report).some((f) => isSame(f, given))
-const mayBeAltered = (format: Format, files: DisclosedFile[]) =>
-  files.some((file) => hasFormat(format, file.media_type))
+const matchesDisclosedFile = (report: Report, given: Original) =>
+  listDisclosedFiles(report).some((f) => haveSameSizeAndHashes(f, given))
+const sharesFormatWithAnyFile = (format: FileFormat, files: DisclosedFile[]) =>
+  files.some((file) => mayHaveMediaType(format, file.media_type))
 
 class FileVerifier {
-  readonly used = new Set<Original>()
-  readonly #formats: Map<Original, Format>
+  readonly usedOriginals = new Set<Original>()
+  readonly #formats: Map<Original, FileFormat>
   constructor(
     readonly verifier: Verifier,
     readonly policy: Uint8Array,
-    readonly certificates: Certificate[],
+    readonly certificates: CertificateFile[],
     readonly others: HashedFile[],
   ) {
     this.#formats = new Map(others.map(({ original, format }) => [original, format]))
   }
 
-  #verify({ gzcert, path }: Certificate, originals: Original[]): Report {
-    for (const original of originals) this.used.add(original)
+  #verify({ gzcert, path }: CertificateFile, originals: Original[]): Report {
+    for (const original of originals) this.usedOriginals.add(original)
     return this.verifier.verify(gzcert, this.policy, originals, path)
   }
 
-  #formatOf(original: Original): Format {
-    return this.#formats.get(original) ?? formatOfName(original.path)
+  #formatOf(original: Original): FileFormat {
+    return this.#formats.get(original) ?? guessFileFormat(original.path)
   }
 
   /**
-   * Verifies a certificate with its files, like complete_files in src/app/verify/verifier.c.
-   * `asked` are the files meant for this certificate. Any other file is used only if it matches an
-   * original.
+   * Verifies a certificate together with its original files, like complete_files in
+   * src/app/verify/verifier.c. `asked` lists the files that the user meant for this certificate.
+   * Any other supplied file is used only if its hashes match one of the certificate's originals.
    */
-  #withFiles(certificate: Certificate, asked: Original[]): { report: Report; why?: string } {
+  #withFiles(certificate: CertificateFile, asked: Original[]): { report: Report; why?: string } {
     const given = [...certificate.originals, ...asked]
     const first = this.#verify(certificate, given)
     if (first.checks[2]!.outcome === 'not_reached') return { report: first }
-    const strays = [...asked, ...certificate.originals].filter((one) => !fits(first, one))
+    const unmatched = [...asked, ...certificate.originals].filter(
+      (one) => !matchesDisclosedFile(first, one),
+    )
     const hasAltered = (some: Original[], files: DisclosedFile[]) =>
-      some.some((one) => mayBeAltered(this.#formatOf(one), files))
-    const isUnanswered = asked.length > 0 && asked.every((one) => strays.includes(one))
+      some.some((one) => sharesFormatWithAnyFile(this.#formatOf(one), files))
+    const isUnanswered = asked.length > 0 && asked.every((one) => unmatched.includes(one))
     const missing = missingOriginals(first)
-    if (hasAltered(strays, missing)) return { report: first }
-    if (isUnanswered && hasAltered(asked, filesOf(first)))
+    if (hasAltered(unmatched, missing)) return { report: first }
+    if (isUnanswered && hasAltered(asked, listDisclosedFiles(first)))
       return { report: this.#verify(certificate, asked) }
     const about = [...certificate.others, ...this.others.map(({ original }) => original)]
-    const found = about.filter((one) => missing.some((file) => isSame(one, file)))
+    const found = about.filter((one) => missing.some((file) => haveSameSizeAndHashes(one, file)))
     const report =
-      found.length + strays.length === 0
+      found.length + unmatched.length === 0
         ? first
-        : this.#verify(certificate, [...given.filter((one) => !strays.includes(one)), ...found])
-    const unused = [...strays, ...certificate.others.filter((one) => !found.includes(one))]
-    const isInVain = isUnanswered || (strays.length > 0 && report.files_missing > 0)
+        : this.#verify(certificate, [...given.filter((one) => !unmatched.includes(one)), ...found])
+    const unused = [...unmatched, ...certificate.others.filter((one) => !found.includes(one))]
+    const isInVain = isUnanswered || (unmatched.length > 0 && report.files_missing > 0)
     return {
       report: { ...report, strays: unused.map(({ path }) => path) },
       why:
         isInVain && report.result !== 'invalid'
-          ? uncomparedReason(this.#formatOf(strays[0]!), filesOf(report).length)
+          ? whyFileNotComparable(this.#formatOf(unmatched[0]!), listDisclosedFiles(report).length)
           : undefined,
     }
   }
 
   /**
-   * Chooses the files to verify with a certificate. If there is only one certificate, all files
-   * outside folders are meant for it. If an original is still missing, the files in folders that
-   * are named after the certificate are tried too, because one may be the altered original.
+   * Chooses which supplied files to verify with a certificate. With a single certificate, these are
+   * all files that were supplied outside a folder. If an original is still missing, files in
+   * folders are tried too if they are named after the certificate, because one may be an altered
+   * original.
    */
-  #findOriginals(certificate: Certificate): { report: Report; why?: string } {
+  #findOriginals(certificate: CertificateFile): { report: Report; why?: string } {
     const those = (isMeant: (one: HashedFile) => boolean) =>
       this.others.filter(isMeant).map(({ original }) => original)
     const isAlone = this.certificates.length === 1
@@ -216,56 +249,65 @@ class FileVerifier {
     const answer = this.#withFiles(certificate, single)
     if (answer.report.files_missing === 0 || answer.report.result === 'invalid') return answer
     const named = those(
-      (one) => one.path.includes('/') && isNamedFor(certificate, one, this.certificates),
+      (one) =>
+        one.path.includes('/') && isNamedAfterCertificate(certificate, one, this.certificates),
     )
     return named.length > 0 ? this.#withFiles(certificate, [...single, ...named]) : answer
   }
 
-  judge(certificate: Certificate): VerifiedCertificate {
+  verifyCertificate(certificate: CertificateFile): VerifiedCertificate {
     const { report, why } =
       certificate.unreadable === undefined
         ? this.#findOriginals(certificate)
-        : { report: reportOf(certificate.path, certificate.unreadable) }
+        : { report: unreadableCertificateReport(certificate.path, certificate.unreadable) }
     const { result, check, reason } = why
       ? { result: 'invalid' as const, check: 3, reason: why }
       : report
-    return { ...certificate, report, result, check, reason, isUncompared: !!why, corrections: [] }
+    return {
+      ...certificate,
+      report,
+      result,
+      failedCheck: check,
+      reason,
+      hasUncomparedFile: !!why,
+      corrections: [],
+    }
   }
 }
 
 /** Whether the certificate itself passed, even if a supplied file could not be compared. */
-export const hasCertificatePassed = (one: VerifiedCertificate): boolean =>
-  one.result !== 'invalid' || one.isUncompared
+export const hasCertificatePassed = (certificate: VerifiedCertificate): boolean =>
+  certificate.result !== 'invalid' || certificate.hasUncomparedFile
 
-const worst = (results: Result[]): Result =>
+const worstResult = (results: Result[]): Result =>
   results.includes('invalid') ? 'invalid' : results.includes('incomplete') ? 'incomplete' : 'valid'
 
 /** Compares the certificates with one another, and marks both sides of each conflict as invalid. */
-const applyFindings = (judged: VerifiedCertificate[]): Finding[] => {
-  const items = judged.flatMap(({ report }, at) =>
+const invalidateConflictingEntries = (verified: VerifiedCertificate[]): EntryConflictOrGap[] => {
+  const items = verified.flatMap(({ report }, certificateIndex) =>
     report.entry && report.position && report.result !== 'invalid'
-      ? [{ at, origin: report.position.origin, entry: report.entry }]
+      ? [{ certificateIndex, origin: report.position.origin, entry: report.entry }]
       : [],
   )
-  const findings = judged.length > 1 ? compare(items) : []
+  const findings = verified.length > 1 ? findConflictsAndGaps(items) : []
   for (const finding of findings)
     if (finding.kind === 'conflict')
-      for (const at of finding.certificates)
-        if (hasCertificatePassed(judged[at]!))
-          Object.assign(judged[at]!, {
+      for (const certificateIndex of finding.certificates)
+        if (hasCertificatePassed(verified[certificateIndex]!))
+          Object.assign(verified[certificateIndex]!, {
             result: 'invalid',
             check: 9,
             reason: finding.reason,
-            isUncompared: false,
+            hasUncomparedFile: false,
           })
   return findings
 }
 
-const asText = (value: unknown) => (typeof value === 'string' ? value : null)
+const stringOrNull = (value: unknown) => (typeof value === 'string' ? value : null)
 
 /** Attaches each correction to the certificate that it corrects, with its disclosed values. */
-const markCorrections = (judged: VerifiedCertificate[]): void => {
-  const sound = judged.filter((one) => one.report.entry && hasCertificatePassed(one))
+const attachCorrections = (verified: VerifiedCertificate[]): void => {
+  const sound = verified.filter((one) => one.report.entry && hasCertificatePassed(one))
   const keyOf = ({ report }: VerifiedCertificate, id: string) =>
     `${report.position?.origin}\n${report.entry!.org}\n${id}`
   const byId = new Map(sound.map((one) => [keyOf(one, one.report.entry!.id), one]))
@@ -275,9 +317,9 @@ const markCorrections = (judged: VerifiedCertificate[]): void => {
     if (!corrected) continue
     corrected.corrections.push({
       id: entry!.id,
-      field: asText(disclosed.field),
-      value: asText(disclosed.value),
-      reason: asText(disclosed.reason),
+      field: stringOrNull(disclosed.field),
+      value: stringOrNull(disclosed.value),
+      reason: stringOrNull(disclosed.reason),
     })
   }
 }
@@ -286,7 +328,7 @@ const hashAll = async (verifier: Verifier, { others }: ClassifiedFiles, progress
   const hashed: HashedFile[] = []
   for (const other of others) {
     const original = await verifier.hash(other.file, other.path)
-    hashed.push({ ...other, original, format: await formatOf(other) })
+    hashed.push({ ...other, original, format: await detectFileFormat(other) })
     progress()
   }
   return hashed
@@ -294,42 +336,46 @@ const hashAll = async (verifier: Verifier, { others }: ClassifiedFiles, progress
 
 /** Verifies all supplied files. Throws PolicyError if the trust policy is unusable. */
 export const verifyAll = async (
-  dropped: Dropped[],
+  dropped: DroppedFile[],
   verifier: Verifier,
   policy: Uint8Array,
   progress: (done: number, of: number) => void,
-): Promise<Verification> => {
+): Promise<VerificationSummary> => {
   const sorted = await classifyDropped(dropped, verifier, (done) => progress(done, dropped.length))
-  const certificates = withoutCopies(sorted.certificates)
+  const certificates = dropDuplicatePdfCertificates(sorted.certificates)
   const others = await hashAll(verifier, sorted, () => progress(dropped.length, dropped.length))
-  const judge = new FileVerifier(verifier, policy, certificates, others)
-  const judged: VerifiedCertificate[] = []
+  const fileVerifier = new FileVerifier(verifier, policy, certificates, others)
+  const verified: VerifiedCertificate[] = []
   let drawn = performance.now()
   for (const [i, certificate] of certificates.entries()) {
-    judged.push(judge.judge(certificate))
+    verified.push(fileVerifier.verifyCertificate(certificate))
     if (performance.now() - drawn < 100) continue
     progress(i, certificates.length)
     await new Promise((done) => setTimeout(done)) // keeps the page responsive
     drawn = performance.now()
   }
-  const findings = applyFindings(judged)
-  markCorrections(judged)
-  const used = new Set([...judge.used].map(({ sm3 }) => sm3)) // by hash, so that copies count too
+  const findings = invalidateConflictingEntries(verified)
+  attachCorrections(verified)
+  // Files are compared by hash, so that a second copy of a matched file also counts as used.
+  const used = new Set([...fileVerifier.usedOriginals].map(({ sm3 }) => sm3))
   const unused = others.filter(({ original }) => !used.has(original.sm3))
-  const strays = unused.map(({ path }) => path)
-  if (judged.length === 1) judged[0]!.report.strays.push(...strays)
-  // An unmatched file outside a folder may be an altered copy of a missing original. It is harmless
-  // only if no original is missing and at least one other file was matched or is in a folder.
+  const unmatched = unused.map(({ path }) => path)
+  if (verified.length === 1) verified[0]!.report.strays.push(...unmatched)
+  // A file that was supplied outside a folder and matches no certificate may be an altered copy of
+  // an original. It makes the overall result invalid if an original is missing, or if all the files
+  // besides the certificates are such unmatched files.
   const single = unused.filter(({ path }) => !path.includes('/'))
-  const missing = judged.flatMap(({ report }) => missingOriginals(report))
-  const isAltered = single.some(({ format }) => mayBeAltered(format, missing))
+  const missing = verified.flatMap(({ report }) => missingOriginals(report))
+  const mayHaveAlteredOriginal = single.some(({ format }) =>
+    sharesFormatWithAnyFile(format, missing),
+  )
   const isInVain = single.length > 0 && (missing.length > 0 || single.length === others.length)
   return {
-    certificates: judged,
+    certificates: verified,
     findings,
-    strays: judged.length > 1 ? strays : [],
-    isAltered,
+    unmatchedFiles: verified.length > 1 ? unmatched : [],
+    mayHaveAlteredOriginal,
     // Gaps in a loan's records do not affect the result, because nobody holds every record.
-    result: isInVain ? 'invalid' : worst(judged.map(({ result }) => result)),
+    result: isInVain ? 'invalid' : worstResult(verified.map(({ result }) => result)),
   }
 }

@@ -6,44 +6,54 @@ import AgreementText from '../../common/AgreementText.vue'
 import { postJson } from '../../common/client'
 import { longDate } from '../../common/format'
 import { session } from '../../common/session'
-import LoadState from '../LoadState.vue'
+import LoadingOrError from '../LoadingOrError.vue'
 import AgreedText from './AgreedText.vue'
-import { MEANINGS, STATES, useConsents, useScreens } from './shared'
+import { MEANINGS, STATES, useLoanConsents, useScreenSwitcher } from './consents-and-screens'
 
 /**
- * The page for one authorisation. The server accepts a consent only after its text was shown, and a
- * withdrawal only after its effects were shown.
+ * This page lets the customer give or withdraw one consent. The server accepts a consent only after
+ * its text was shown, and a withdrawal only after its effects were shown.
  */
-type Result = components['schemas']['ConsentResult']
+type ConsentActionResult = components['schemas']['ConsentResult']
 const { loan, agreement } = useRoute().params as { loan: string; agreement: string }
-const { data, error, reload } = useConsents(loan)
-const { screen, why, isBusy, go } = useScreens<'give' | 'withdraw'>()
+const { data, error, reload } = useLoanConsents(loan)
+const { screen, why, isBusy, go } = useScreenSwitcher<'give' | 'withdraw'>()
 const one = computed(() => data.value?.authorisations.find(({ key }) => key === agreement))
 const grant = computed(() => one.value?.grants[0])
 const text = computed(() => one.value?.current)
 const items = ref<string[]>([])
 const until = ref('')
-const effects = ref<Result['effects']>()
+const effects = ref<ConsentActionResult['effects']>()
 
-const send = (act: string, more = {}) =>
-  postJson(`/phone/api/loans/${loan}/consents`, { act, agreement, ...more }) as Promise<Result>
-const show = async () => {
+const postConsentAction = (act: string, extraFields = {}) =>
+  postJson(`/phone/api/loans/${loan}/consents`, {
+    act,
+    agreement,
+    ...extraFields,
+  }) as Promise<ConsentActionResult>
+const recordConsentTextShown = async () => {
   items.value = []
   await reload()
-  await send('show', { version: text.value?.version, sm3: text.value?.sm3 })
+  await postConsentAction('show', { version: text.value?.version, sm3: text.value?.sm3 })
 }
-const previewEffects = async () => (effects.value = (await send('foresee')).effects)
-const give = () => send('give', { items: items.value, until: until.value }).then(reload)
-const withdraw = () => send('withdraw').then(reload)
+const loadWithdrawalEffects = async () =>
+  (effects.value = (await postConsentAction('foresee')).effects)
+const giveConsent = () =>
+  postConsentAction('give', { items: items.value, until: until.value }).then(reload)
+const withdrawConsent = () => postConsentAction('withdraw').then(reload)
 </script>
 
 <template>
-  <LoadState
+  <LoadingOrError
     v-if="!one || error"
     :error="error || (data ? '没有这项授权。' : '')"
     @again="reload"
   />
-  <form v-else-if="screen === 'give' && text" class="card privacy" @submit.prevent="go('', give)">
+  <form
+    v-else-if="screen === 'give' && text"
+    class="card privacy"
+    @submit.prevent="go('', giveConsent)"
+  >
     <h2 tabindex="-1">请阅读《{{ one.name }}》</h2>
     <AgreementText :text="text" />
     <div role="group" aria-labelledby="purposes">
@@ -72,7 +82,7 @@ const withdraw = () => send('withdraw').then(reload)
       >
     </dl>
     <p v-if="why" class="why" role="alert">{{ why }}</p>
-    <button type="button" class="button" :disabled="isBusy" @click="go('', withdraw)">
+    <button type="button" class="button" :disabled="isBusy" @click="go('', withdrawConsent)">
       确认撤回
     </button>
     <button type="button" class="button quiet" @click="go('', reload)">再想一想</button>
@@ -99,7 +109,7 @@ const withdraw = () => send('withdraw').then(reload)
         type="button"
         class="button"
         :disabled="isBusy"
-        @click="go('withdraw', previewEffects)"
+        @click="go('withdraw', loadWithdrawalEffects)"
       >
         我要撤回
       </button>
@@ -108,7 +118,7 @@ const withdraw = () => send('withdraw').then(reload)
         type="button"
         class="button quiet"
         :disabled="isBusy"
-        @click="go('give', show)"
+        @click="go('give', recordConsentTextShown)"
       >
         {{ grant ? '重新授权' : '阅读并授权' }}
       </button>

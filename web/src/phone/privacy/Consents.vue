@@ -1,19 +1,19 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useRoute } from 'vue-router'
-import LoadState from '../LoadState.vue'
+import LoadingOrError from '../LoadingOrError.vue'
 import AgreedText from './AgreedText.vue'
-import { MEANINGS, STATES, useConsents } from './shared'
+import { MEANINGS, STATES, useLoanConsents } from './consents-and-screens'
 
 const loan = String(useRoute().params.loan)
-const { data, error, reload } = useConsents(loan)
+const { data, error, reload } = useLoanConsents(loan)
 const live = computed(
   () => data.value?.authorisations.filter(({ state }) => state === 'live').length,
 )
 </script>
 
 <template>
-  <LoadState v-if="!data" :error="error" @again="reload" />
+  <LoadingOrError v-if="!data" :error="error" @again="reload" />
   <template v-else>
     <section class="card privacy">
       <h2>{{ live ? `您有 ${live} 项授权，都可以撤回` : '您现在没有生效的授权' }}</h2>

@@ -1,15 +1,15 @@
 <script setup lang="ts">
 import { reactive, ref } from 'vue'
 import { useRoute } from 'vue-router'
-import { postJson, unwrap } from '../../common/client'
+import { postJson, getDataOrThrow } from '../../common/client'
 import { longDate } from '../../common/format'
-import { useLoad } from '../../common/load'
+import { useLoad } from '../../common/use-load'
 import { phone } from '../client'
-import FileButton from '../FileButton.vue'
-import LoadState from '../LoadState.vue'
-import { useScreens } from './shared'
+import OpenFileButton from '../OpenFileButton.vue'
+import LoadingOrError from '../LoadingOrError.vue'
+import { useScreenSwitcher } from './consents-and-screens'
 
-const WISHES = {
+const REQUEST_TYPES = {
   correct: ['信息有错，请更正', '请写明哪一项错了，正确的是什么。'],
   erase: ['请删除我的信息', '请写明要删除什么。保存期限没有满的，银行不能删除，会向您说明依据。'],
   credit: ['对征信记录有异议', '请写明哪一条记录或哪一次查询有问题。'],
@@ -17,13 +17,13 @@ const WISHES = {
 }
 const id = String(useRoute().params.loan)
 const { data, error, reload } = useLoad(() =>
-  unwrap(phone.GET('/phone/api/loans/{id}/data', { params: { path: { id } } })),
+  getDataOrThrow(phone.GET('/phone/api/loans/{id}/data', { params: { path: { id } } })),
 )
-const { screen, why, isBusy, go } = useScreens<keyof typeof WISHES | 'copy'>()
+const { screen, why, isBusy, go } = useScreenSwitcher<keyof typeof REQUEST_TYPES | 'copy'>()
 const typed = reactive<Record<string, string>>({})
-const looksShown = ref(5)
+const accessesShown = ref(5)
 
-const ask = async () => {
+const submitPersonalDataRequest = async () => {
   const what = screen.value
   await postJson(`/phone/api/loans/${id}/consents`, { act: 'ask', what, text: typed[what] })
   typed[what] = ''
@@ -32,22 +32,25 @@ const ask = async () => {
 </script>
 
 <template>
-  <LoadState v-if="!data || error" :error="error" @again="reload" />
+  <LoadingOrError v-if="!data || error" :error="error" @again="reload" />
   <section v-else-if="screen === 'copy'" class="card privacy">
     <h2 tabindex="-1">下载我的信息</h2>
     <p>文件里有您的证件号码等信息，请不要发给陌生人。</p>
-    <FileButton class="button" :url="`/phone/api/loans/${id}/data/pdf`" name="我的信息"
-      >打开 PDF（阅读、保存）</FileButton
+    <OpenFileButton class="button" :url="`/phone/api/loans/${id}/data/pdf`" name="我的信息"
+      >打开 PDF（阅读、保存）</OpenFileButton
     >
-    <FileButton class="button quiet" :url="`/phone/api/loans/${id}/data/json`" name="我的信息.json"
-      >下载 JSON（给软件用）</FileButton
+    <OpenFileButton
+      class="button quiet"
+      :url="`/phone/api/loans/${id}/data/json`"
+      name="我的信息.json"
+      >下载 JSON（给软件用）</OpenFileButton
     >
     <button type="button" class="button quiet" @click="go('')">回到我的信息</button>
   </section>
 
-  <form v-else-if="screen" class="card privacy" @submit.prevent="go('', ask)">
-    <h2 tabindex="-1">{{ WISHES[screen][0] }}</h2>
-    <p>{{ WISHES[screen][1] }}</p>
+  <form v-else-if="screen" class="card privacy" @submit.prevent="go('', submitPersonalDataRequest)">
+    <h2 tabindex="-1">{{ REQUEST_TYPES[screen][0] }}</h2>
+    <p>{{ REQUEST_TYPES[screen][1] }}</p>
     <label>具体内容（不要写密码）<textarea v-model="typed[screen]" rows="5" required /></label>
     <p>银行会在 {{ screen === 'credit' ? '20 天' : '15 个工作日' }}内答复。</p>
     <p v-if="why" class="why" role="alert">{{ why }}</p>
@@ -79,17 +82,17 @@ const ask = async () => {
     <section class="card privacy">
       <h2 tabindex="-1">谁看过这笔贷款</h2>
       <ul v-if="data.looks.length">
-        <li v-for="(look, i) in data.looks.slice(0, looksShown)" :key="i">
+        <li v-for="(look, i) in data.looks.slice(0, accessesShown)" :key="i">
           {{ longDate(look.on) }}
           <p class="small">{{ look.unit }}，{{ look.role }}：{{ look.purpose }}</p>
         </li>
       </ul>
       <p v-else>没有查到银行人员打开过的记录。</p>
       <button
-        v-if="data.looks.length > looksShown"
+        v-if="data.looks.length > accessesShown"
         type="button"
         class="button quiet"
-        @click="looksShown += 20"
+        @click="accessesShown += 20"
       >
         看更早的
       </button>
@@ -110,7 +113,7 @@ const ask = async () => {
     <section class="card no-print">
       <button type="button" class="link" @click="go('copy')"><span>下载我的信息</span></button>
       <button
-        v-for="([name], what) in WISHES"
+        v-for="([name], what) in REQUEST_TYPES"
         :key="what"
         type="button"
         class="link"

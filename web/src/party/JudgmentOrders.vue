@@ -1,0 +1,105 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { components } from '../api/party'
+import { longDate, formatYuan } from '../common/format'
+import { NoBreak } from '../common/NoBreak'
+import Deadline from './Deadline.vue'
+import { who } from './suit'
+
+/**
+ * This component shows what the judgment or mediation statement orders. It never calls an amount
+ * unpaid, because the court does not know about later payments.
+ */
+const props = defineProps<{ orders: components['schemas']['OperativeView']; paper: string }>()
+const myLiability = computed(() => props.orders.liable[0])
+const owesNothing = computed(
+  () => myLiability.value?.part === 'none' || !Number(props.orders.total),
+)
+const liability = computed(() => {
+  if (!myLiability.value) return ''
+  const { part, max, max_principal } = myLiability.value
+  const says = {
+    debtor: `${props.paper}要${who.value}还下面的钱。`,
+    joint: `借款人不按时还的，银行可以直接找${who.value}要下面的钱（连带责任）。`,
+    general: `法院执行了借款人的财产还不够的，${who.value}要还剩下的部分（一般保证）。`,
+    thing: `${who.value}只用担保的财产还下面的钱。不按时还的，这些财产可能被拍卖。`,
+    none: `按${props.paper}，${who.value}不用还这笔钱。`,
+  }[part]
+  if (max) return `${says}最多还 ${formatYuan(max)} 元。`
+  return max_principal
+    ? `${says}本金最多还 ${formatYuan(max_principal)} 元，利息和费用另算。`
+    : says
+})
+const BASES = { 本金: '本金', 利息: '欠的利息' }
+</script>
+
+<template>
+  <template v-if="orders.next && !owesNothing">
+    <Deadline
+      :label="`第 ${orders.next.number} 期 ${formatYuan(orders.next.amount)} 元，${
+        myLiability?.part === 'debtor' ? '' : '借款人'
+      }最晚在这天还`"
+      :on="orders.next.on"
+    />
+  </template>
+  <p v-if="!Number(orders.total)">{{ paper }}没有要求还借款和利息。</p>
+  <p v-else-if="liability">{{ liability }}</p>
+  <template v-if="!owesNothing">
+    <ul class="parts">
+      <li v-for="sum in orders.sums" :key="sum.what">
+        <span>{{ sum.what }}</span><span class="num">{{ formatYuan(sum.amount) }} 元</span>
+      </li>
+      <li>
+        <span>合计</span><b class="num">{{ formatYuan(orders.total) }} 元</b>
+      </li>
+    </ul>
+    <template v-if="orders.later_interest">
+      <p>
+        利息算到{{ longDate(orders.counted_until) }}。从{{
+          longDate(orders.later_interest.from)
+        }}到{{ orders.later_interest.until }}，还要加利息：
+      </p>
+      <p v-for="(one, i) in orders.later_interest.rates" :key="i">
+        {{ BASES[one.on] }} {{ formatYuan(one.base) }} 元，按{{ one.rate }}算。
+      </p>
+      <p v-for="base in orders.later_interest.bases" :key="base.on" class="small">
+        到{{ longDate(base.on) }}为止，按本金 {{ formatYuan(base.amount) }} 元算。
+      </p>
+    </template>
+    <p v-else>以后的利息不再加。</p>
+    <p v-if="orders.days">{{ paper }}生效后 {{ orders.days }} 日内要还清。</p>
+    <ul v-if="orders.instalments.length" class="parts" aria-label="分期">
+      <li v-for="one in orders.instalments" :key="one.number">
+        <span>{{ longDate(one.on) }}前</span
+        ><span class="num">{{ formatYuan(one.amount) }} 元</span>
+        <p v-if="one.named_on" class="small">{{ longDate(one.named_on) }}是休息日，顺延</p>
+      </li>
+    </ul>
+    <p v-if="orders.is_accelerated">有一期不按时还，银行可以申请法院执行剩下的全部。</p>
+    <p v-if="orders.late_penalty?.sum">
+      不按时还的，要另付 {{ formatYuan(orders.late_penalty.sum) }} 元。
+    </p>
+    <p v-if="orders.late_penalty?.rate">不按时还的，要按{{ orders.late_penalty.rate }}另付利息。</p>
+    <p v-if="!orders.late_penalty">不按时还的，还要另付迟延的利息（加倍部分债务利息）。</p>
+  </template>
+  <p v-if="Number(orders.fee.defendants) && myLiability?.part !== 'none'">
+    被告一方还要负担诉讼费 {{ formatYuan(orders.fee.defendants) }} 元，{{
+      orders.fee.direct ? '付给银行' : '交给法院'
+    }}。
+  </p>
+  <p v-if="orders.other" class="quote">
+    <small>其他内容</small><NoBreak>{{ orders.other }}</NoBreak>
+  </p>
+  <p v-if="!owesNothing" class="small">
+    以{{ paper }}的原文为准。法院看不到后来还了多少，现在还欠多少请问银行。
+  </p>
+</template>
+
+<style scoped>
+.parts {
+  padding: 0;
+}
+.parts li {
+  padding: 6px 0;
+}
+</style>
