@@ -6,56 +6,60 @@ import { getDataOrThrow } from '../common/client'
 import { longDate } from '../common/format'
 import { useLoad } from '../common/use-load'
 import { completeSignIn } from '../common/session'
-import StaffRegister from './accounts/StaffRegister.vue'
-import { peopleOf, type Person } from './accounts/register'
-import { bank } from './client'
+import StaffTable from './accounts/StaffTable.vue'
+import { listStaffMembers, type StaffMember } from './accounts/staff-list'
+import { bank } from './api-client'
 import ActionButtons from './ui/ActionButtons.vue'
 import PageHeader from './ui/PageHeader.vue'
 import WorklistItem from './ui/WorklistItem.vue'
 import { sendAction } from './ui/send-action'
-import type { Action, Files, Values } from './ui/types'
-import { useToday } from './today'
+import type { PageAction, FilesByField, Values } from './ui/types'
+import { useMenuCounts } from './menu-counts'
 
-/** Staff accounts, at the bank and at the courts. The server gives an activation code only once, so
- * the codes stay above the list until the approver dismisses them. */
+/**
+ * The server's response to a change of staff accounts. It contains each activation code only once,
+ * so this page keeps the codes above the list until the approver dismisses them.
+ */
 type AccountChangeResult = components['schemas']['AccountsChanged']
 const invitations = ref<AccountChangeResult['invitations']>([])
 const { data: page, error, reload } = useLoad(() => getDataOrThrow(bank.GET('/api/accounts')))
-const people = computed(() => peopleOf(page.value))
-const frame = useToday()
+const people = computed(() => listStaffMembers(page.value))
+const menuCounts = useMenuCounts()
 /**
  * The last action's message. It is shown above the list, because the action may move the person's
  * row to another page of the list.
  */
-const said = ref('')
-const sendTo =
-  (url: string, person?: string) => async (act: Action, values: Values, files: Files) => {
-    said.value = ''
-    const answer = await sendAction<AccountChangeResult>(url, act, values, files)
+const statusMessage = ref('')
+const makeAccountActionSender =
+  (url: string, person?: string) =>
+  async (action: PageAction, values: Values, files: FilesByField) => {
+    statusMessage.value = ''
+    const answer = await sendAction<AccountChangeResult>(url, action, values, files)
     invitations.value = [...invitations.value, ...answer.invitations].sort((a, b) =>
       a.unit.localeCompare(b.unit, 'zh'),
     )
-    void frame.reload()
-    // Reload the session too, because the warnings about accounts are part of the session.
+    void menuCounts.reload()
+    // Reload the session too, because the server sends its warnings about accounts with the
+    // session.
     const [{ data }] = await Promise.all([bank.GET('/api/session'), reload()])
     if (data) completeSignIn(data)
-    said.value = person ? `${person}：${answer.says}` : answer.says
+    statusMessage.value = person ? `${person}：${answer.says}` : answer.says
     scrollTo(0, 0)
   }
 /** Removes the login name from a person's details, because the person's row already shows it. */
-const withoutLogin = (person: Person) => ({
+const withoutLoginName = (person: StaffMember) => ({
   ...person,
   number: person.staff.number,
   facts: person.facts.filter(({ says }) => says !== person.key),
 })
-const print = () => window.print()
+const printActivationCodes = () => window.print()
 </script>
 
 <template>
   <section v-if="invitations.length" class="panel codes" aria-label="激活码">
     <div class="heading no-print">
       <h2>激活码只显示一次，请分别交给本人</h2>
-      <el-button class="push" type="primary" @click="print">打印</el-button>
+      <el-button class="push" type="primary" @click="printActivationCodes">打印</el-button>
       <el-button @click="invitations = []">已交付，关闭</el-button>
     </div>
     <ul>
@@ -78,18 +82,22 @@ const print = () => window.print()
       <PageHeader :title="page.title">
         {{ page.context }}
         <a href="/api/accounts/template" download="人员名单.xlsx">下载名单模板</a>
-        <template #do><ActionButtons :acts="page.begin" :run="sendTo('/api/accounts')" /></template>
+        <template #do
+          ><ActionButtons :acts="page.begin" :run="makeAccountActionSender('/api/accounts')"
+        /></template>
       </PageHeader>
-      <p v-if="said" class="panel said no-print" role="status" tabindex="0">{{ said }}</p>
-      <StaffRegister v-slot="{ person }" :people="people">
-        <WorklistItem :item="withoutLogin(person)">
+      <p v-if="statusMessage" class="panel said no-print" role="status" tabindex="0">
+        {{ statusMessage }}
+      </p>
+      <StaffTable v-slot="{ person }" :people="people">
+        <WorklistItem :item="withoutLoginName(person)">
           <p v-if="person.staff.unit_warning" class="soon">{{ person.staff.unit_warning }}</p>
           <ActionButtons
             :acts="person.acts"
-            :run="sendTo(`/api/accounts/${person.key}/events`, person.title)"
+            :run="makeAccountActionSender(`/api/accounts/${person.key}/events`, person.title)"
           />
         </WorklistItem>
-      </StaffRegister>
+      </StaffTable>
     </template>
   </div>
 </template>

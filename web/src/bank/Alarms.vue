@@ -5,55 +5,75 @@ import EmptyState from '../common/EmptyState.vue'
 import StatusBadge from '../common/StatusBadge.vue'
 import TextWithUntranslatedNames from '../common/TextWithUntranslatedNames.vue'
 import { hasPermission } from '../common/session'
-import Indicators from './alarms/Indicators.vue'
+import AlarmMetrics from './alarms/AlarmMetrics.vue'
 import StandbyStatus from './alarms/StandbyStatus.vue'
-import { alarms, fetchAlarms, pollAlarms, hasAlarmsEntry, silence } from './alarms/current-alarms'
+import {
+  alarms,
+  fetchAlarms,
+  pollAlarms,
+  hasAlarmsMenuEntry,
+  alarmLoadError,
+} from './alarms/current-alarms'
 import ActionButtons from './ui/ActionButtons.vue'
 import PageHeader from './ui/PageHeader.vue'
 import EventHistory from './ui/EventHistory.vue'
 import Worklist from './ui/Worklist.vue'
 import { sendAction } from './ui/send-action'
-import type { Action, Values } from './ui/types'
+import type { PageAction, Values } from './ui/types'
 
 /**
- * The alarms page: what is wrong, who must act, and what was done. Notifications link to `?code=`.
+ * This page shows each alarm's cause, who must act, and what was done. The URL parameter `?code=`
+ * selects an alarm, and notification messages link to it.
  */
 void fetchAlarms()
-pollAlarms(() => !hasAlarmsEntry())
+pollAlarms(() => !hasAlarmsMenuEntry())
 const route = useRoute()
-/** Only operators need an alarm's code, by which their manual and monitors name it. */
+/**
+ * Whether the user is a system operator. Only operators see an alarm's code, because their manual
+ * and monitoring tools refer to alarms by code.
+ */
 const isOperator = hasPermission('backup')
 const COMMAND = /([a-z][\w/-]*(?: [a-z-]+)*)/
 const all = computed(() => alarms.value?.groups.flatMap((group) => group.items) ?? [])
 const chosen = ref<string>()
-const at = computed({
+const selectedKey = computed({
   get: () => chosen.value ?? all.value.find((one) => one.code === route.query.code)?.key,
   set: (key) => (chosen.value = key),
 })
 
-/** The result of the last action. It is shown above the list, which the alarm may have left. */
-const said = ref('')
-const recordAction = async (act: Action, values: Values) => {
-  said.value = (await sendAction('/api/alarms/note', act, values)).says ?? ''
+/**
+ * The result message of the last action. It is shown above the list, because the action may remove
+ * the alarm from the list.
+ */
+const statusMessage = ref('')
+const recordAlarmHandling = async (action: PageAction, values: Values) => {
+  statusMessage.value = (await sendAction('/api/alarms/note', action, values)).says ?? ''
   await fetchAlarms()
 }
 </script>
 
 <template>
-  <EmptyState v-if="!alarms && silence" kind="error" title="告警加载失败" :says="silence" />
+  <EmptyState
+    v-if="!alarms && alarmLoadError"
+    kind="error"
+    title="告警加载失败"
+    :says="alarmLoadError"
+  />
   <EmptyState v-else-if="!alarms" kind="loading" />
   <template v-else>
-    <PageHeader :title="silence ? '当前状态未知' : alarms.title">
+    <PageHeader :title="alarmLoadError ? '当前状态未知' : alarms.title">
       红色告警须立即电话通知，橙色当日处理，黄色一周内处理。<template v-if="!alarms.is_told"
         >尚未配置邮件或群消息：无人查看本页时，告警不会通知任何人。</template
       >
     </PageHeader>
-    <p v-if="silence" class="above urgent" role="alert">{{ silence }}。以下为上次加载的内容。</p>
-    <p v-if="said" class="above" role="status">
-      <StatusBadge tone="ok" plain class="said">{{ said }}</StatusBadge>
+    <p v-if="alarmLoadError" class="above urgent" role="alert">
+      {{ alarmLoadError }}。以下为上次加载的内容。
+    </p>
+    <p v-if="statusMessage" class="above" role="status">
+      <StatusBadge tone="ok" plain class="said">{{ statusMessage }}</StatusBadge>
     </p>
     <div class="stack">
-      <Worklist v-if="all.length" v-model="at" :groups="alarms.groups" label="告警">
+      <Worklist v-if="all.length" v-model="selectedKey" :groups="alarms.groups" label="告警">
         <template #default="{ item }">
           <article class="panel">
             <section>
@@ -71,7 +91,7 @@ const recordAction = async (act: Action, values: Values) => {
                 v-if="item.acts.length"
                 :key="item.key"
                 :acts="item.acts"
-                :run="recordAction"
+                :run="recordAlarmHandling"
               />
             </section>
             <section>
@@ -95,7 +115,7 @@ const recordAction = async (act: Action, values: Values) => {
         </template>
       </Worklist>
       <StandbyStatus v-if="alarms.pair" :pair="alarms.pair" />
-      <Indicators :indicators="alarms.indicators" />
+      <AlarmMetrics :indicators="alarms.indicators" />
     </div>
   </template>
 </template>

@@ -6,22 +6,22 @@ import PendingActions from '../common/PendingActions.vue'
 import { hasPermission, session } from '../common/session'
 import BusinessStoppedBanner from './BusinessStoppedBanner.vue'
 import PublishingStoppedBanner from './PublishingStoppedBanner.vue'
-import SectionTabs from './SectionTabs.vue'
-import { useActionableAlarms } from './alarms/current-alarms'
-import { business } from './business-status'
-import { helpFor } from './help'
-import { menu, type EntryName } from './menu'
-import { useRobotsWaiting } from './robots/waiting-counts'
-import { provideToday } from './today'
+import MenuSectionTabs from './MenuSectionTabs.vue'
+import { useUnacknowledgedAlarmCount } from './alarms/current-alarms'
+import { businessStatus } from './business-status'
+import { helpChapterForRoute } from './help'
+import { buildMenuForCurrentUser, type MenuEntryKey } from './menu'
+import { useRobotAttentionCount } from './robots/attention-counts'
+import { provideMenuCounts } from './menu-counts'
 
-const { data: today } = provideToday()
-const waiting = useRobotsWaiting()
-const alarms = useActionableAlarms()
+const { data: menuCounts } = provideMenuCounts()
+const waiting = useRobotAttentionCount()
+const alarms = useUnacknowledgedAlarmCount()
 const nav = computed<NavItem[]>(() => {
-  const counts = today.value?.counts
-  const due = today.value?.groups.find((group) => group.name === 'due')?.tasks ?? []
+  const counts = menuCounts.value?.counts
+  const due = menuCounts.value?.groups.find((group) => group.name === 'due')?.tasks ?? []
   const worklists = (counts?.worklists ?? 0) - (counts?.settlements ?? 0)
-  const beside: { [key in EntryName]?: Partial<NavItem> } = {
+  const beside: { [key in MenuEntryKey]?: Partial<NavItem> } = {
     review: {
       count: counts && counts.reviews + (counts.decisions ?? 0),
       isUrgent: due.some((task) => task.kind === 'approve'),
@@ -30,7 +30,7 @@ const nav = computed<NavItem[]>(() => {
     grievances: { count: worklists },
     settlements: { count: counts?.settlements },
     today: {
-      count: (hasPermission('suit.list') ? today : business).value?.due_now ?? 0,
+      count: (hasPermission('suit.list') ? menuCounts : businessStatus).value?.due_now ?? 0,
       isUrgent: true,
     },
     suits: { count: counts?.suits },
@@ -38,7 +38,7 @@ const nav = computed<NavItem[]>(() => {
     robots: { count: waiting.value, isUrgent: true },
     alarms: { count: alarms.value, isUrgent: true },
   }
-  return menu().map((entry) => ({ ...entry, ...beside[entry.key] }))
+  return buildMenuForCurrentUser().map((entry) => ({ ...entry, ...beside[entry.key] }))
 })
 const KEYS: [string, string][] = [
   ['J K', '下一行，上一行'],
@@ -51,8 +51,11 @@ const KEYS: [string, string][] = [
   ['Z', '撤销最近一次操作（10 秒内有效）；输入时按 Alt Z'],
 ]
 /** Returns the display name of a suit, a filing or a scanned document. */
-const nameIn = (thing: { borrower?: string; case?: { borrower: string }; contract_no?: string }) =>
-  (thing.case ?? thing).borrower ?? `合同 ${thing.contract_no ?? ''}`
+const displayNameOf = (subject: {
+  borrower?: string
+  case?: { borrower: string }
+  contract_no?: string
+}) => (subject.case ?? subject).borrower ?? `合同 ${subject.contract_no ?? ''}`
 </script>
 
 <template>
@@ -65,13 +68,13 @@ const nameIn = (thing: { borrower?: string; case?: { borrower: string }; contrac
       is-find-private
       find-hint="姓名、合同号、电话、案号"
       :keys="KEYS"
-      :chapter="helpFor($route)"
+      :chapter="helpChapterForRoute($route)"
     >
       <PublishingStoppedBanner />
       <BusinessStoppedBanner />
-      <SectionTabs />
+      <MenuSectionTabs />
       <RouterView />
-      <PendingActions :name-in="nameIn" />
+      <PendingActions :name-in="displayNameOf" />
       <template #foot>按 <b>?</b> 查看快捷键</template>
     </StaffLayout>
   </el-config-provider>

@@ -15,43 +15,49 @@ import {
 } from '../common/case-states'
 import ListExportButtons from '../common/ListExportButtons.vue'
 import { joinFilterLabels, type ExportColumn } from '../common/list-export'
-import FilingCase from './FilingCase.vue'
-import FilingRows from './FilingRows.vue'
+import FiledCaseDetails from './FiledCaseDetails.vue'
+import FiledCaseTable from './FiledCaseTable.vue'
 import SubmitSuits from './SubmitSuits.vue'
-import { bank } from './client'
-import { usePolled } from './polling'
+import { bank } from './api-client'
+import { usePolledData } from './polling'
 import OfficerFilter from './officers/OfficerFilter.vue'
-import { useToday, type Schemas } from './today'
+import { useMenuCounts, type ApiSchemas } from './menu-counts'
 
-type Case = Schemas['FiledCase']
+type FiledCase = ApiSchemas['FiledCase']
 
-const board = usePolled(
+const filingList = usePolledData(
   '/api/filings',
   () => bank.GET('/api/filings'),
   (shown, news) => {
     if (!news.gone) return news
-    const told = new Set([...news.gone, ...news.cases.map((c) => c.reference)])
-    return { ...news, cases: [...news.cases, ...shown.cases.filter((c) => !told.has(c.reference))] }
+    const updatedReferences = new Set([...news.gone, ...news.cases.map((c) => c.reference)])
+    return {
+      ...news,
+      cases: [...news.cases, ...shown.cases.filter((c) => !updatedReferences.has(c.reference))],
+    }
   },
 )
-const counts = useToday()
+const counts = useMenuCounts()
 const route = useRoute()
 const router = useRouter()
 const today = computed(() => session.value!.today)
 
-/** The filter and the selection are in the URL, so that links and the back button restore them. */
-const text = (name: string) => route.query[name] as string | undefined
-const show = (query: Record<string, string | undefined>) =>
+/**
+ * Reads a URL parameter. The filter and the selected case are in the URL, so that links and the
+ * back button restore them.
+ */
+const getQueryParam = (name: string) => route.query[name] as string | undefined
+const updateUrlQuery = (query: Record<string, string | undefined>) =>
   router.replace({ query: { ...route.query, ...query } })
-const batch = computed(() => text('batch'))
-const stage = computed(() => text('stage') ?? null)
+const batch = computed(() => getQueryParam('batch'))
+const stage = computed(() => getQueryParam('stage') ?? null)
 
 const STAGES = Object.keys(CASE_STATES).flatMap((s) =>
   s === 'filed' ? ['fee_sent', s, ...STAGES_AT_COURT, 'awaiting_money'] : s,
 )
-const keyOf = (c: Case) => filingListBadge(c).key
-const cases = computed(() => board.data.value?.cases ?? [])
-const officer = computed(() => Number(text('officer')) || 0)
+const caseStatusKey = (filedCase: FiledCase) => filingListBadge(filedCase).key
+const cases = computed(() => filingList.data.value?.cases ?? [])
+const officer = computed(() => Number(getQueryParam('officer')) || 0)
 const inBatch = computed(() =>
   cases.value.filter(
     (c) =>
@@ -59,12 +65,15 @@ const inBatch = computed(() =>
       (!officer.value || c.officer_id === officer.value),
   ),
 )
-/** The filter `?news=`, by which the to-do list links to the cases with news since yesterday. */
-const asked = computed(() => {
-  const news = text('news')
+/**
+ * The filter that shows only cases with a certain kind of update since yesterday. The to-do list
+ * sets it through the URL parameter `news`.
+ */
+const recentUpdateFilter = computed(() => {
+  const news = getQueryParam('news')
   if (!news) return undefined
   const what = counts.data.value?.since.find((line) => line.link.endsWith(`=${news}`))?.what
-  const fits = (c: Case) => !!c.news?.[news] && daysBetween(c.news[news], today.value) <= 1
+  const fits = (c: FiledCase) => !!c.news?.[news] && daysBetween(c.news[news], today.value) <= 1
   return { says: `昨日以来${what ?? '有新进展'}`, fits }
 })
 const states = computed(() => ({
@@ -73,83 +82,91 @@ const states = computed(() => ({
 }))
 const units = computed(() => {
   const counts = new Map(STAGES.map((s) => [s, 0]))
-  for (const key of inBatch.value.map(keyOf)) counts.set(key, counts.get(key)! + 1)
+  for (const key of inBatch.value.map(caseStatusKey)) counts.set(key, counts.get(key)! + 1)
   return [...counts]
 })
 /**
- * The rows in order: waiting for the bank, waiting for the court, finished; then by nearest date.
+ * The filtered cases. Those waiting for the bank come first, then those waiting for the court, then
+ * finished ones. Cases in the same state are sorted by their nearest deadline.
  */
 const rows = computed(() =>
   inBatch.value
     .filter(
-      (c) => (!stage.value || keyOf(c) === stage.value) && (!asked.value || asked.value.fits(c)),
+      (c) =>
+        (!stage.value || caseStatusKey(c) === stage.value) &&
+        (!recentUpdateFilter.value || recentUpdateFilter.value.fits(c)),
     )
     .sort(
       (a, b) =>
-        STAGES.indexOf(keyOf(a)) - STAGES.indexOf(keyOf(b)) ||
+        STAGES.indexOf(caseStatusKey(a)) - STAGES.indexOf(caseStatusKey(b)) ||
         (a.due_on ?? a.review_by ?? '9').localeCompare(b.due_on ?? b.review_by ?? '9') ||
         a.reference.localeCompare(b.reference),
     ),
 )
-// Clear the state filter once no case is left in that state, so that the user sees where the cases
-// went.
+// Clear the status filter once no case has that status any more, so that the user sees the cases in
+// their new status instead of an empty list.
 watch(cases, (now, before) => {
-  const has = (list: Case[]) => list.some((c) => keyOf(c) === stage.value)
-  if (has(before) && !has(now)) void show({ stage: undefined })
+  const has = (list: FiledCase[]) => list.some((c) => caseStatusKey(c) === stage.value)
+  if (has(before) && !has(now)) void updateUrlQuery({ stage: undefined })
 })
 const ready = computed(() => rows.value.filter((c) => c.stage === 'ready' && !c.is_changed))
 const waiting = computed(() => inBatch.value.filter((c) => c.waits_for_bank).length)
 watch(waiting, () => counts.reload())
 /**
- * The heading's words for an active batch or officer filter. They explain why the heading counts
- * fewer waiting cases than the menu, which counts all.
+ * The heading's prefix while a batch or officer filter is active. It explains why the heading
+ * counts fewer waiting cases than the menu, which ignores filters.
  */
-const scope = computed(
+const filterPrefix = computed(
   () => `${batch.value === undefined ? '' : '本批次'}${officer.value ? '该经办人名下' : ''}`,
 )
 const heading = computed(() =>
-  !board.data.value
+  !filingList.data.value
     ? '批量立案'
     : waiting.value
-      ? `${scope.value} ${waiting.value} 件案件待本行处理`.trim()
+      ? `${filterPrefix.value} ${waiting.value} 件案件待本行处理`.trim()
       : cases.value.length
-        ? `${scope.value}暂无待本行处理的案件`
+        ? `${filterPrefix.value}暂无待本行处理的案件`
         : '暂无已提交的案件',
 )
-const chosenBatch = computed(() => board.data.value?.batches.find((b) => b.name === batch.value))
-const fees = computed(() => sumOf(inBatch.value.map((c) => c.fee_open)))
+const chosenBatch = computed(() =>
+  filingList.data.value?.batches.find((b) => b.name === batch.value),
+)
+const fees = computed(() => sumAmounts(inBatch.value.map((c) => c.fee_open)))
 
 /** Adds decimal strings as whole fen, never as floating-point numbers. */
-const sumOf = (amounts: string[]): string => {
+const sumAmounts = (amounts: string[]): string => {
   const fen = amounts.reduce((sum, a) => sum + BigInt(a.replace('.', '')), 0n)
   const digits = fen.toString().padStart(3, '0')
   return `${digits.slice(0, -2)}.${digits.slice(-2)}`
 }
 
-const at = computed(() => rows.value.find((c) => c.reference === text('case')) ?? rows.value[0])
-const open = (one: Case | undefined) => one && show({ case: one.reference })
-const move = (n: number) => {
-  const i = rows.value.findIndex((c) => c === at.value)
-  void open(rows.value[Math.min(rows.value.length - 1, Math.max(0, i + n))])
+const selectedCase = computed(
+  () => rows.value.find((c) => c.reference === getQueryParam('case')) ?? rows.value[0],
+)
+const selectCase = (filedCase: FiledCase | undefined) =>
+  filedCase && updateUrlQuery({ case: filedCase.reference })
+const moveCaseSelection = (step: number) => {
+  const i = rows.value.findIndex((c) => c === selectedCase.value)
+  void selectCase(rows.value[Math.min(rows.value.length - 1, Math.max(0, i + step))])
 }
 useKeyboardShortcuts({
-  j: () => move(1),
-  k: () => move(-1),
-  Escape: () => show({ stage: undefined }),
+  j: () => moveCaseSelection(1),
+  k: () => moveCaseSelection(-1),
+  Escape: () => updateUrlQuery({ stage: undefined }),
 })
 
 /** The cases that the user has excluded from the bulk submission. */
 const omitted = ref(new Set<string>())
 watch([batch, stage, officer], () => (omitted.value = new Set()))
-const toggle = (reference: string) => {
+const toggleBulkExclusion = (reference: string) => {
   const next = new Set(omitted.value)
   if (!next.delete(reference)) next.add(reference)
   omitted.value = next
 }
-const changed = () => Promise.all([board.reload(), counts.reload()])
-watch(sendAttemptCount, changed)
+const reloadCasesAndCounts = () => Promise.all([filingList.reload(), counts.reload()])
+watch(sendAttemptCount, reloadCasesAndCounts)
 
-const COLUMNS: ExportColumn<Case>[] = [
+const COLUMNS: ExportColumn<FiledCase>[] = [
   ['被告', (one) => one.borrower],
   ['案件编号', (one) => one.reference],
   ['标的额（元）', (one) => (one.total === '0.00' ? '不明' : one.total), 'money'],
@@ -172,13 +189,15 @@ const COLUMNS: ExportColumn<Case>[] = [
       </p>
       <p v-else-if="cases.length" class="soft">
         {{ inBatch.length }} 件案件&emsp;标的额
-        <span class="num">{{ formatYuan(sumOf(inBatch.map((c) => c.total))) }}</span> 元
+        <span class="num">{{ formatYuan(sumAmounts(inBatch.map((c) => c.total))) }}</span> 元
       </p>
     </div>
     <OfficerFilter
       class="push"
       :model-value="officer"
-      @update:model-value="(id) => show({ officer: id ? String(id) : undefined, case: undefined })"
+      @update:model-value="
+        (id) => updateUrlQuery({ officer: id ? String(id) : undefined, case: undefined })
+      "
     />
     <ListExportButtons
       v-if="rows.length"
@@ -190,36 +209,36 @@ const COLUMNS: ExportColumn<Case>[] = [
           batch,
           officer && `${rows[0]?.officer}经办`,
           stage && states[stage]?.word,
-          asked?.says,
+          recentUpdateFilter?.says,
         )
       "
     />
   </div>
 
   <EmptyState
-    v-if="board.error.value"
+    v-if="filingList.error.value"
     class="panel"
     kind="error"
     title="案件加载失败"
-    :says="board.error.value + (cases.length ? ' 以下为上次加载的内容。' : '')"
+    :says="filingList.error.value + (cases.length ? ' 以下为上次加载的内容。' : '')"
   >
-    <el-button @click="board.reload">重试</el-button>
+    <el-button @click="filingList.reload">重试</el-button>
   </EmptyState>
-  <section v-if="!board.data.value && !board.error.value" class="panel">
+  <section v-if="!filingList.data.value && !filingList.error.value" class="panel">
     <EmptyState kind="loading" />
   </section>
 
-  <template v-if="board.data.value">
-    <nav v-if="board.data.value.batches.length" class="batches no-print" aria-label="批次">
+  <template v-if="filingList.data.value">
+    <nav v-if="filingList.data.value.batches.length" class="batches no-print" aria-label="批次">
       <RouterLink
-        :to="{ query: { officer: text('officer') } }"
+        :to="{ query: { officer: getQueryParam('officer') } }"
         :aria-current="batch === undefined ? 'true' : undefined"
         >全部 <span class="num">{{ cases.length }}</span></RouterLink
       >
       <RouterLink
-        v-for="one in board.data.value.batches"
+        v-for="one in filingList.data.value.batches"
         :key="one.name"
-        :to="{ query: { batch: one.name, officer: text('officer') } }"
+        :to="{ query: { batch: one.name, officer: getQueryParam('officer') } }"
         :aria-current="batch === one.name ? 'true' : undefined"
         >{{ one.name || '单件提交' }}
         <span class="num">{{ one.counts.reduce((n, c) => n + c.n, 0) }}</span></RouterLink
@@ -231,15 +250,15 @@ const COLUMNS: ExportColumn<Case>[] = [
         :states="states"
         filter
         :model-value="stage"
-        @update:model-value="(s) => show({ stage: s ?? undefined, case: undefined })"
+        @update:model-value="(s) => updateUrlQuery({ stage: s ?? undefined, case: undefined })"
       />
       <dl v-if="fees !== '0.00'">
         <dt>待缴诉讼费</dt>
         <dd class="num">{{ formatYuan(fees) }}</dd>
       </dl>
     </section>
-    <p v-if="asked" class="asked">
-      仅显示{{ asked.says }}的 {{ rows.length }} 件。<RouterLink
+    <p v-if="recentUpdateFilter" class="asked">
+      仅显示{{ recentUpdateFilter.says }}的 {{ rows.length }} 件。<RouterLink
         :to="{ query: {} }"
         class="no-print"
         >查看全部</RouterLink
@@ -248,7 +267,7 @@ const COLUMNS: ExportColumn<Case>[] = [
     <SubmitSuits
       v-if="hasPermission('suit.file') && ready.length"
       :ready="ready.filter((c) => !omitted.has(c.reference)).map((c) => c.reference)"
-      :name="board.data.value.new_batch"
+      :name="filingList.data.value.new_batch"
     />
     <section v-if="!rows.length" class="panel">
       <EmptyState
@@ -267,21 +286,21 @@ const COLUMNS: ExportColumn<Case>[] = [
       />
     </section>
     <div v-else class="cols">
-      <FilingRows
+      <FiledCaseTable
         :rows="rows"
         :today="today"
-        :at="at?.reference"
+        :at="selectedCase?.reference"
         :omitted="hasPermission('suit.file') ? omitted : undefined"
-        @open="open"
-        @toggle="toggle"
+        @open="selectCase"
+        @toggle="toggleBulkExclusion"
       />
-      <FilingCase
-        v-if="at"
-        :key="at.reference"
-        :reference="at.reference"
-        :stage="at.stage"
+      <FiledCaseDetails
+        v-if="selectedCase"
+        :key="selectedCase.reference"
+        :reference="selectedCase.reference"
+        :stage="selectedCase.stage"
         :today="today"
-        @changed="changed"
+        @changed="reloadCasesAndCounts"
       />
     </div>
   </template>

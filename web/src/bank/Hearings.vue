@@ -7,14 +7,14 @@ import { useLoad } from '../common/use-load'
 import { hasPermission, session } from '../common/session'
 import ListExportButtons from '../common/ListExportButtons.vue'
 import type { ExportColumn } from '../common/list-export'
-import { bank } from './client'
+import { bank } from './api-client'
 import type { Hearing } from './progress/types'
 import OfficerFilter from './officers/OfficerFilter.vue'
 import ActionButtons from './ui/ActionButtons.vue'
 import PageHeader from './ui/PageHeader.vue'
-import { day } from './ui/day'
+import { formatShortDate } from './ui/short-date'
 import { sendAction } from './ui/send-action'
-import type { Action, Values } from './ui/types'
+import type { PageAction, Values } from './ui/types'
 
 /** Lists all upcoming hearings with their attendees, and shows where one person has a clash. */
 const { data, error, reload } = useLoad(() => getDataOrThrow(bank.GET('/api/hearings')), 60)
@@ -25,39 +25,39 @@ const hearings = computed(
 )
 const title = computed(() => {
   const first = hearings.value.find((one) => !one.goer || one.clash)
-  if (first?.clash) return `${day(first.on)}${first.goer}开庭冲突，须更换出庭人员`
-  if (first) return `${day(first.on)}的庭审未指定出庭人员`
+  if (first?.clash) return `${formatShortDate(first.on)}${first.goer}开庭冲突，须更换出庭人员`
+  if (first) return `${formatShortDate(first.on)}的庭审未指定出庭人员`
   if (!data.value) return '开庭安排'
   return hearings.value.length ? `${hearings.value.length} 场庭审均已指定出庭人员` : '暂无开庭安排'
 })
-const keyOf = (one: Hearing) => `${one.loan} ${one.suit}`
-const pageOf = (one: Hearing) =>
-  one.is_entered ? `/loans/${one.loan}?right=hearing` : `/suits/${one.suit}?view=course`
+const hearingKey = (hearing: Hearing) => `${hearing.loan} ${hearing.suit}`
+const hearingPagePath = (hearing: Hearing) =>
+  hearing.is_entered ? `/loans/${hearing.loan}?right=hearing` : `/suits/${hearing.suit}?view=course`
 
 /**
  * The open form for choosing an attendee. It is fetched on demand, since it depends on the suit.
  */
-const choosing = ref<{ key: string; acts: Action[] }>()
+const attendeeForm = ref<{ key: string; acts: PageAction[] }>()
 const form = ref<InstanceType<typeof ActionButtons>[]>()
-const said = ref<{ says: string; isBad?: boolean }>()
-const choose = async (one: Hearing) => {
-  const params = { path: { id: one.loan }, query: { suit: one.suit } }
-  said.value = choosing.value = undefined
+const statusMessage = ref<{ says: string; isBad?: boolean }>()
+const openAttendeeForm = async (hearing: Hearing) => {
+  const params = { path: { id: hearing.loan }, query: { suit: hearing.suit } }
+  statusMessage.value = attendeeForm.value = undefined
   try {
     const { acts = [] } = await getDataOrThrow(bank.GET('/api/suits/{id}/hearing', { params }))
-    choosing.value = { key: keyOf(one), acts }
+    attendeeForm.value = { key: hearingKey(hearing), acts }
     await nextTick()
-    if (acts[0]) await form.value?.[0]?.start(acts[0])
+    if (acts[0]) await form.value?.[0]?.toggleFormOrRunAction(acts[0])
   } catch (refused) {
-    said.value = { says: (refused as Error).message, isBad: true }
+    statusMessage.value = { says: (refused as Error).message, isBad: true }
   }
 }
-const attend = async (one: Hearing, act: Action, values: Values) => {
-  const url = `/api/suits/${one.loan}/hearing`
-  const answer = await sendAction<{ says: string; has_clash: boolean }>(url, act, values)
+const assignAttendee = async (hearing: Hearing, action: PageAction, values: Values) => {
+  const url = `/api/suits/${hearing.loan}/hearing`
+  const answer = await sendAction<{ says: string; has_clash: boolean }>(url, action, values)
   await reload()
-  said.value = { says: `${one.borrower}：${answer.says}`, isBad: answer.has_clash }
-  choosing.value = undefined
+  statusMessage.value = { says: `${hearing.borrower}：${answer.says}`, isBad: answer.has_clash }
+  attendeeForm.value = undefined
 }
 
 const COLUMNS: ExportColumn<Hearing>[] = [
@@ -91,8 +91,13 @@ const COLUMNS: ExportColumn<Hearing>[] = [
       <el-button tag="a" href="/api/hearings/calendar" download>导出全部日历</el-button>
     </template>
   </PageHeader>
-  <p v-if="said" class="said no-print" :class="said.isBad ? 'urgent' : 'soft'" role="status">
-    {{ said.says }}
+  <p
+    v-if="statusMessage"
+    class="said no-print"
+    :class="statusMessage.isBad ? 'urgent' : 'soft'"
+    role="status"
+  >
+    {{ statusMessage.says }}
   </p>
   <section class="panel wide" tabindex="0" aria-label="开庭">
     <EmptyState v-if="error" kind="error" title="开庭安排加载失败" :says="error">
@@ -117,10 +122,10 @@ const COLUMNS: ExportColumn<Hearing>[] = [
           <th>出庭人员</th>
         </tr>
       </thead>
-      <tbody v-for="one in hearings" :key="keyOf(one)">
+      <tbody v-for="one in hearings" :key="hearingKey(one)">
         <tr>
           <td class="nowrap">
-            {{ day(one.on) }} 周{{ chineseWeekday(one.on) }}
+            {{ formatShortDate(one.on) }} 周{{ chineseWeekday(one.on) }}
             <span class="note">{{ daysLeftText(session!.today, one.on) }}</span>
           </td>
           <td class="num">
@@ -131,7 +136,7 @@ const COLUMNS: ExportColumn<Hearing>[] = [
             <p class="note">{{ one.room }} {{ one.judge && `审判员 ${one.judge}` }}</p>
           </td>
           <td>
-            <RouterLink :to="pageOf(one)">{{ one.borrower || one.suit }}</RouterLink>
+            <RouterLink :to="hearingPagePath(one)">{{ one.borrower || one.suit }}</RouterLink>
             <p class="note nowrap">{{ one.case_number }}</p>
           </td>
           <td class="nowrap">{{ one.officer }}</td>
@@ -141,7 +146,7 @@ const COLUMNS: ExportColumn<Hearing>[] = [
               v-if="hasPermission('suit.assign')"
               type="button"
               class="link no-print"
-              @click="choose(one)"
+              @click="openAttendeeForm(one)"
             >
               {{ one.goer ? '更换出庭人员' : '指定出庭人员'
               }}<span class="sr">：{{ one.borrower }}</span>
@@ -150,13 +155,13 @@ const COLUMNS: ExportColumn<Hearing>[] = [
             <p v-if="one.is_moved" class="soon">按原开庭日期指定，请告知其已改期</p>
           </td>
         </tr>
-        <tr v-if="choosing?.key === keyOf(one)" class="no-print">
+        <tr v-if="attendeeForm?.key === hearingKey(one)" class="no-print">
           <td colspan="6">
             <ActionButtons
               ref="form"
-              :acts="choosing.acts"
+              :acts="attendeeForm.acts"
               small
-              :run="(act, values) => attend(one, act, values)"
+              :run="(act, values) => assignAttendee(one, act, values)"
             />
           </td>
         </tr>

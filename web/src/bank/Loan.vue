@@ -7,26 +7,26 @@ import { getDataOrThrow } from '../common/client'
 import { longDate, formatYuan } from '../common/format'
 import { useLoad } from '../common/use-load'
 import { caseStageLabel } from '../common/case-states'
-import { bank } from './client'
+import { bank } from './api-client'
 import Deadlines from './deadlines/Deadlines.vue'
 import OwedToday from './loan/OwedToday.vue'
-import Records from './loan/Records.vue'
-import { isOwedUnderContract, loanState } from './loan/amount-owed'
-import WriteNotice from './notices/WriteNotice.vue'
+import LoanRecordTable from './loan/LoanRecordTable.vue'
+import { isOwedUnderContract, loanStatusBadge } from './loan/amount-owed'
+import DraftLetterButton from './notices/DraftLetterButton.vue'
 import ActionButtons from './ui/ActionButtons.vue'
 import PageHeader from './ui/PageHeader.vue'
 import { useReturnPath } from './ui/return-path'
 import { sendAction } from './ui/send-action'
-import type { Action, Files, Values } from './ui/types'
+import type { PageAction, FilesByField, Values } from './ui/types'
 
 /**
- * One loan's page. `?record=` with `&field=` opens a correction form, and `?add=` opens the form
- * for adding a record by hand.
+ * This page shows one loan. In the URL, `?record=` with `&field=` opens the form that corrects that
+ * field, and `?add=` opens the form for adding a record by hand.
  */
 const route = useRoute()
 const router = useRouter()
 const back = useReturnPath()
-const queryValue = (name: string) => route.query[name]?.toString()
+const getQueryParam = (name: string) => route.query[name]?.toString()
 const id = computed(() => String(route.params.id))
 const { data, error, reload, startPolling } = useLoad(() =>
   getDataOrThrow(bank.GET('/api/loans/{id}/records', { params: { path: { id: id.value } } })),
@@ -34,7 +34,7 @@ const { data, error, reload, startPolling } = useLoad(() =>
 startPolling(2, () => !!data.value?.records.some(({ fixing }) => !fixing))
 watch(id, () => route.path.startsWith('/loans/') && void reload())
 
-const links = computed((): Action[] => {
+const links = computed((): PageAction[] => {
   const { suit, loan } = data.value ?? {}
   if (back.value) return [{ key: 'back', name: '返回本案', to: back.value }]
   const settle = {
@@ -50,7 +50,7 @@ const links = computed((): Action[] => {
 })
 
 /** The booked principal. It is hidden after a judgment or a sale, where it would be misleading. */
-const booked = computed(() =>
+const bookedPrincipal = computed(() =>
   data.value && isOwedUnderContract(data.value.loan) ? data.value.loan.left : undefined,
 )
 /** The amount owed today, or undefined for a loan without arrears. */
@@ -59,29 +59,29 @@ const owed = computed(() => {
   return now?.basis === 'contract' && now.total === '0.00' ? undefined : now
 })
 
-const isAdding = ref(!!queryValue('add'))
+const isAdding = ref(!!getQueryParam('add'))
 const adding = ref<InstanceType<typeof ActionButtons>>()
 const stop = watch(data, async (now) => {
   stop()
   await nextTick()
-  const act = now?.additions.find(({ key }) => key === queryValue('add'))
-  if (act) await adding.value?.start(act)
+  const act = now?.additions.find(({ key }) => key === getQueryParam('add'))
+  if (act) await adding.value?.toggleFormOrRunAction(act)
 })
-const onEdited = () => (back.value ? router.push(back.value) : reload())
-const preview = async (act: Action, values: Values) => {
+const goBackOrReloadAfterEdit = () => (back.value ? router.push(back.value) : reload())
+const previewNewRecord = async (action: PageAction, values: Values) => {
   const url = `/api/loans/${id.value}/events`
-  return (await sendAction<{ says: string }>(url, { ...act, event: 'preview' }, values)).says
+  return (await sendAction<{ says: string }>(url, { ...action, event: 'preview' }, values)).says
 }
-const add = async (act: Action, values: Values, files: Files) => {
+const addLoanRecord = async (action: PageAction, values: Values, files: FilesByField) => {
   const { says, needs_review } = await sendAction<{ says: string; needs_review: boolean }>(
     `/api/loans/${id.value}/events`,
-    act,
+    action,
     values,
     files,
   )
   // If the server says that the edit needs review, stay on this page instead of returning to the
   // page in `?back=`.
-  await (needs_review ? reload() : onEdited())
+  await (needs_review ? reload() : goBackOrReloadAfterEdit())
   return says
 }
 </script>
@@ -97,18 +97,23 @@ const add = async (act: Action, values: Values, files: Files) => {
         </p></template
       >
       <template #mark
-        ><StatusBadge :tone="loanState(data.loan).tone">{{ loanState(data.loan).word }}</StatusBadge
+        ><StatusBadge :tone="loanStatusBadge(data.loan).tone">{{
+          loanStatusBadge(data.loan).word
+        }}</StatusBadge
         ><StatusBadge v-for="status in data.awaits_review" :key="status" tone="warn"
           >{{ status }}待复核</StatusBadge
         ><StatusBadge v-if="data.loan.progress" :tone="data.loan.progress.tone"
           >案件{{ caseStageLabel(data.loan.progress) }}</StatusBadge
         ></template
       >
-      <template v-if="booked">尚欠本金 {{ formatYuan(booked) }} 元&emsp;</template
+      <template v-if="bookedPrincipal">尚欠本金 {{ formatYuan(bookedPrincipal) }} 元&emsp;</template
       >{{ data.loan.sub_branch }}&emsp;{{ data.ends_on && `${longDate(data.ends_on)}到期` }}
       <template #do>
         <ActionButtons :acts="links">
-          <WriteNotice v-if="loanState(data.loan).tone !== 'ok'" :loans="[data.loan.id]" />
+          <DraftLetterButton
+            v-if="loanStatusBadge(data.loan).tone !== 'ok'"
+            :loans="[data.loan.id]"
+          />
           <el-button
             v-if="data.additions.length"
             :aria-expanded="isAdding"
@@ -130,26 +135,26 @@ const add = async (act: Action, values: Values, files: Files) => {
         ref="adding"
         :key="data.loan.id"
         :acts="data.additions"
-        :run="add"
-        :preview="preview"
+        :run="addLoanRecord"
+        :preview="previewNewRecord"
       />
     </section>
-    <OwedToday v-if="owed" :owed="owed" :booked="booked" />
+    <OwedToday v-if="owed" :owed="owed" :booked="bookedPrincipal" />
     <Deadlines
       :key="data.loan.id"
       :loan="data.loan.id"
-      :seen="data.records.length"
+      :reload-trigger="data.records.length"
       @changed="reload"
     />
     <div class="cols">
-      <Records
-        :key="`${data.loan.id} ${queryValue('record')}`"
+      <LoanRecordTable
+        :key="`${data.loan.id} ${getQueryParam('record')}`"
         :loan="data.loan"
         :records="data.records"
         :repaid="data.repaid"
-        :asked="queryValue('record')"
-        :field="queryValue('field')"
-        @corrected="onEdited"
+        :expanded-record="getQueryParam('record')"
+        :field="getQueryParam('field')"
+        @corrected="goBackOrReloadAfterEdit"
       />
       <aside v-if="data.people.length" class="panel side">
         <h2>当事人</h2>

@@ -3,11 +3,14 @@ import { useRoute } from 'vue-router'
 import EmptyState from '../common/EmptyState.vue'
 import { getDataOrThrow } from '../common/client'
 import { useLoad } from '../common/use-load'
-import { bank } from './client'
+import { bank } from './api-client'
 import PageHeader from './ui/PageHeader.vue'
 import PersonConsents from './PersonConsents.vue'
 
-/** The page on which counter staff enter a loan's consents, withdrawals and requests from paper. */
+/**
+ * On this page, counter staff enter a customer's paper forms for one loan: consents to the use of
+ * personal data, withdrawals of consent, and requests about that data.
+ */
 const id = String(useRoute().params.id)
 const { data, error, reload } = useLoad(() =>
   getDataOrThrow(bank.GET('/api/loans/{id}/consents', { params: { path: { id } } })),

@@ -5,21 +5,21 @@ import { sendAllPendingActions } from '../common/pending-actions'
 import { getDataOrThrow } from '../common/client'
 import { useLoad } from '../common/use-load'
 import { session } from '../common/session'
-import { bank } from './client'
+import { bank } from './api-client'
 import ActionButtons from './ui/ActionButtons.vue'
 import PageHeader from './ui/PageHeader.vue'
 import { sendAction } from './ui/send-action'
-import type { Action, Values } from './ui/types'
+import type { PageAction, Values } from './ui/types'
 
 /** The account page, where bank and court staff manage their own password and sessions. */
 const { data, error, reload } = useLoad(() => getDataOrThrow(bank.GET('/api/me')))
 const hasLocalPassword = computed(() =>
-  data.value?.rows.some((row) => row.acts.some((act) => act.key === 'password')),
+  data.value?.rows.some((row) => row.acts.some((action) => action.key === 'password')),
 )
-const send = async (act: Action, values: Values) => {
-  const signsOut = act.key === 'end_sessions'
+const changePasswordOrSessions = async (action: PageAction, values: Values) => {
+  const signsOut = action.key === 'end_sessions'
   if (signsOut && !(await sendAllPendingActions())) return
-  await sendAction(act.key === 'password' ? '/api/password' : '/api/me', act, values)
+  await sendAction(action.key === 'password' ? '/api/password' : '/api/me', action, values)
   if (signsOut) location.assign('/')
   else await reload()
 }
@@ -40,7 +40,7 @@ const send = async (act: Action, values: Values) => {
       <dt>{{ row.name }}</dt>
       <dd>
         <p>{{ row.says }}</p>
-        <ActionButtons quiet :acts="row.acts" :run="send" />
+        <ActionButtons quiet :acts="row.acts" :run="changePasswordOrSessions" />
       </dd>
     </div>
   </dl>

@@ -7,29 +7,35 @@ import { downloadResponseAsFile } from '../common/client'
 import { hasPermission } from '../common/session'
 import ActionButtons from './ui/ActionButtons.vue'
 import { sendAction } from './ui/send-action'
-import type { Action, Field, Files, Values } from './ui/types'
+import type { PageAction, Field, FilesByField, Values } from './ui/types'
 
-type Schemas = components['schemas']
-type Authorisation = Schemas['Authorisation']
+type ApiSchemas = components['schemas']
+type ConsentAuthorisation = ApiSchemas['Authorisation']
 const props = defineProps<{
-  person: Schemas['PersonConsents']
+  person: ApiSchemas['PersonConsents']
   url: string
   reload: () => Promise<unknown>
 }>()
 
 const STATES = { none: '未授权', live: '有效', withdrawn: '已撤回', over: '已到期' }
-const choice = (key: string, label: string, choices: string[]): Field => ({
+const makeChoiceField = (key: string, label: string, choices: string[]): Field => ({
   key,
   label,
   kind: 'choice',
   choices,
 })
-const ASK: Action = {
+const ASK: PageAction = {
   key: 'ask',
   name: '登记请求',
   done: '已登记，由消保岗答复',
   fields: [
-    choice('what', '请求类型', ['复制信息', '更正信息', '删除信息', '征信异议', '解释说明']),
+    makeChoiceField('what', '请求类型', [
+      '复制信息',
+      '更正信息',
+      '删除信息',
+      '征信异议',
+      '解释说明',
+    ]),
     {
       key: 'text',
       label: '具体内容',
@@ -38,75 +44,93 @@ const ASK: Action = {
     },
   ],
 }
-const WITHDRAW: Action = {
+const WITHDRAW: PageAction = {
   key: 'withdraw',
   name: '确认撤回',
   main: true,
   says: '请先向客户告知以上影响。撤回立即生效。',
   fields: [
-    choice('channel', '撤回渠道', ['柜面', '电话', '信函']),
+    makeChoiceField('channel', '撤回渠道', ['柜面', '电话', '信函']),
     { key: 'scan', label: '撤回申请书', kind: 'file', optional: true },
   ],
 }
 
-/** The text or the effects that the customer is being shown. */
-const shown = ref<{ one: Authorisation; step: string } & Schemas['ConsentResult']>()
+/**
+ * The sheet that the customer is being shown: an agreement's text, or the effects of withdrawing
+ * consent.
+ */
+const shown = ref<{ one: ConsentAuthorisation; step: string } & ApiSchemas['ConsentResult']>()
 const sheet = ref<HTMLElement>()
 const text = computed(() =>
   shown.value?.step === 'read' ? shown.value.one.grants[0]?.text : shown.value?.one.current,
 )
 const purposes = computed(() => [...(text.value?.needed ?? []), ...(text.value?.free ?? [])])
-const giving = computed((): Action => ({
+const giving = computed((): PageAction => ({
   key: 'give',
   name: '确认授权',
   main: true,
   says: '请按客户签字的授权书填写。本次授权取代原有的授权。',
   fields: [
-    ...purposes.value.map((label, i) => choice(`item${i}`, label, ['同意', '不同意'])),
+    ...purposes.value.map((label, i) => makeChoiceField(`item${i}`, label, ['同意', '不同意'])),
     { key: 'until', label: '授权到哪一天', kind: 'date', optional: true },
     { key: 'scan', label: '授权书', kind: 'file' },
   ],
 }))
 
-const stepsOf = (one: Authorisation): Action[] => [
-  ...(one.grants[0]?.text ? [{ key: 'read', name: '查看全文' }] : []),
-  ...(hasPermission('consent.enter') && one.current ? [{ key: 'show', name: '登记授权' }] : []),
-  ...(hasPermission('consent.enter') && one.state === 'live'
+const consentActionsFor = (authorisation: ConsentAuthorisation): PageAction[] => [
+  ...(authorisation.grants[0]?.text ? [{ key: 'read', name: '查看全文' }] : []),
+  ...(hasPermission('consent.enter') && authorisation.current
+    ? [{ key: 'show', name: '登记授权' }]
+    : []),
+  ...(hasPermission('consent.enter') && authorisation.state === 'live'
     ? [{ key: 'foresee', name: '登记撤回' }]
     : []),
 ]
-const requestActs = computed((): Action[] => [
+const requestActs = computed((): PageAction[] => [
   ...(hasPermission('consent.enter') ? [ASK] : []),
   ...(hasPermission('consent.answer') ? [{ key: 'copy', name: '下载信息副本' }] : []),
 ])
 
-const send = (act: Action, more: object, values?: Values, files?: Files) =>
-  sendAction<Schemas['ConsentResult']>(
+const postConsentAction = (
+  action: PageAction,
+  extraFields: object,
+  values?: Values,
+  files?: FilesByField,
+) =>
+  sendAction<ApiSchemas['ConsentResult']>(
     props.url,
-    { ...act, with: { ...more, party: props.person.party } },
+    { ...action, with: { ...extraFields, party: props.person.party } },
     values,
     files,
   )
-const begin = (one: Authorisation) => async (act: Action) => {
-  const { version, sm3 } = one.current ?? {}
-  const result = act.key === 'read' ? {} : await send(act, { agreement: one.key, version, sm3 })
-  shown.value = { one, step: act.key, ...result }
-  await nextTick()
-  sheet.value?.focus()
-}
-const finish = async (act: Action, values: Values, files: Files) => {
+const makeConsentSheetOpener =
+  (authorisation: ConsentAuthorisation) => async (action: PageAction) => {
+    const { version, sm3 } = authorisation.current ?? {}
+    const result =
+      action.key === 'read'
+        ? {}
+        : await postConsentAction(action, { agreement: authorisation.key, version, sm3 })
+    shown.value = { one: authorisation, step: action.key, ...result }
+    await nextTick()
+    sheet.value?.focus()
+  }
+const recordConsentOrWithdrawal = async (
+  action: PageAction,
+  values: Values,
+  files: FilesByField,
+) => {
   const items = purposes.value.filter((_, i) => values[`item${i}`] === '同意')
-  await send(act, { agreement: shown.value!.one.key, items }, values, files)
+  await postConsentAction(action, { agreement: shown.value!.one.key, items }, values, files)
   await props.reload()
   shown.value = undefined
 }
-const request = async (act: Action, values: Values) => {
-  if (act.key === 'copy')
+const handleDataSubjectRequest = async (action: PageAction, values: Values) => {
+  if (action.key === 'copy')
     return downloadResponseAsFile(`${props.url}/copy`, undefined, '个人信息副本.pdf')
-  await send(act, {}, values)
+  await postConsentAction(action, {}, values)
   await props.reload()
 }
-const print = () => window.print()
+const printConsentSheet = () => window.print()
 </script>
 
 <template>
@@ -143,7 +167,13 @@ const print = () => window.print()
               {{ one.grants[0].withdrawn_on ?? one.grants[0].until ?? '撤回时' }}</template
             >
           </td>
-          <td><ActionButtons quiet :acts="stepsOf(one)" :run="begin(one)" /></td>
+          <td>
+            <ActionButtons
+              quiet
+              :acts="consentActionsFor(one)"
+              :run="makeConsentSheetOpener(one)"
+            />
+          </td>
         </tr>
       </tbody>
     </table>
@@ -165,9 +195,9 @@ const print = () => window.print()
       </p>
       <ActionButtons
         :acts="shown.step === 'read' ? [] : [shown.effects ? WITHDRAW : giving]"
-        :run="finish"
+        :run="recordConsentOrWithdrawal"
       >
-        <el-button @click="print">打印</el-button>
+        <el-button @click="printConsentSheet">打印</el-button>
         <el-button text @click="shown = undefined">收起</el-button>
       </ActionButtons>
     </article>
@@ -177,7 +207,7 @@ const print = () => window.print()
         one.answer ? `${one.answer.on} 答复：${one.answer.word}` : `答复截止 ${one.due}`
       }}
     </p>
-    <ActionButtons :acts="requestActs" :run="request" />
+    <ActionButtons :acts="requestActs" :run="handleDataSubjectRequest" />
   </section>
 </template>
 

@@ -2,9 +2,12 @@
 import { useRoute } from 'vue-router'
 import { getDataOrThrow } from '../common/client'
 import { useLoad } from '../common/use-load'
-import { bank } from './client'
+import { bank } from './api-client'
 
-/** The banner on every page while new records are not being published: cause, effect and remedy. */
+/**
+ * This banner appears on every page while new evidence records cannot be published on the chain. It
+ * states the cause, the effect and the remedy.
+ */
 const route = useRoute()
 const { data } = useLoad(() => getDataOrThrow(bank.GET('/api/publishing')), 30)
 </script>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
 import { hasPendingAction } from '../common/pending-actions'
-import { queueSubmission } from './pending-submission'
+import { queueCourtSubmission } from './queue-court-submission'
 import UnsealedWarning from './seals/UnsealedWarning.vue'
 
 /** The form that submits approved suits to their courts as a named batch. */
@@ -14,9 +14,9 @@ watch(
 )
 
 const PAGE = '/filings?stage=ready'
-const submit = () => {
+const queueBatchSubmission = () => {
   const batch = name.value.trim()
-  queueSubmission(
+  queueCourtSubmission(
     { references: props.ready, batch },
     {
       name: `${batch} ${props.ready.length} 件`,
@@ -28,7 +28,7 @@ const submit = () => {
 </script>
 
 <template>
-  <form class="panel no-print" @submit.prevent="submit">
+  <form class="panel no-print" @submit.prevent="queueBatchSubmission">
     <label for="batch-name">批次名称</label>
     <el-input id="batch-name" v-model="name" maxlength="20" />
     <span class="soft">材料已复核，提交后法院将出具回执。</span>

@@ -9,34 +9,34 @@ import { digitShortcuts, useKeyboardShortcuts } from '../common/keyboard'
 import { useLoad } from '../common/use-load'
 import { hasPermission } from '../common/session'
 import { isFilingFinished, suitStateBadge } from '../common/case-states'
-import { bank } from './client'
+import { bank } from './api-client'
 import CaseProgress from './progress/CaseProgress.vue'
 import Deadlines from './deadlines/Deadlines.vue'
-import SueAgain from './deadlines/SueAgain.vue'
+import SueAgainButton from './deadlines/SueAgainButton.vue'
 import ActionButtons from './ui/ActionButtons.vue'
 import { sendAction } from './ui/send-action'
-import type { Action, Files, Values } from './ui/types'
+import type { PageAction, FilesByField, Values } from './ui/types'
 import SuitSidebar from './suit/SuitSidebar.vue'
-import Claim from './suit/Claim.vue'
-import CollectedFacts from './suit/CollectedFacts.vue'
-import Deliveries from './suit/Deliveries.vue'
-import FactList from './suit/FactList.vue'
+import ClaimCalculation from './suit/ClaimCalculation.vue'
+import RobotCollectedData from './suit/RobotCollectedData.vue'
+import RecordDeliveryStatus from './suit/RecordDeliveryStatus.vue'
+import EditableFactList from './suit/EditableFactList.vue'
 import EvidenceList from './suit/EvidenceList.vue'
 import CurrentTasks from './suit/CurrentTasks.vue'
-import CustomText from './suit/CustomText.vue'
+import CustomTextEditor from './suit/CustomTextEditor.vue'
 import ReassignCases from './officers/ReassignCases.vue'
-import OpenGrievance from './ui/OpenGrievance.vue'
+import OpenGrievanceLink from './ui/OpenGrievanceLink.vue'
 import Settlement from './suit/Settlement.vue'
 import Documents from './suit/Documents.vue'
-import ReceivedClaim from './suit/ReceivedClaim.vue'
-import { defendantLabel } from './suit/editing'
-import { awaitsCosigning } from './suit/cosigning'
+import ClaimAsReceivedByCourt from './suit/ClaimAsReceivedByCourt.vue'
+import { defendantLabel } from './suit/edit-helpers'
+import { isDraftAwaitingCosignatures } from './suit/cosigning'
 import { STATES } from './suit/types'
 import { listAddress } from './suits/url-filter'
 
 /**
- * One suit's page: the claim, the evidence, the court documents and the next step. A loan without a
- * suit is shown as it would be drafted today.
+ * This page shows one suit: the claim, the evidence, the court documents and the next step. For a
+ * loan that has no suit yet, it previews the suit as it would be drafted today.
  */
 const route = useRoute()
 const router = useRouter()
@@ -57,24 +57,30 @@ const {
   error: noFacts,
   reload: reloadFacts,
 } = useLoad(() => getDataOrThrow(bank.GET('/api/suits/{id}/facts', { params: params.value })))
-const reloadAll = async () => {
+const reloadSuitData = async () => {
   await Promise.all([reload(), reloadPapers(), reloadFacts()])
 }
 const isUnsigned = computed(() => !!page.value?.now?.is_unsigned)
-const isDrafting = computed(() => !!page.value && awaitsCosigning(page.value.id))
-startPolling(1, () => isUnsigned.value, reloadAll)
+const isDrafting = computed(() => !!page.value && isDraftAwaitingCosignatures(page.value.id))
+startPolling(1, () => isUnsigned.value, reloadSuitData)
 startPolling(2, () => page.value?.filed?.stage === 'sending')
-watch(isDrafting, (now) => now || reloadAll())
-watch(params, (now, before) => now.path.id !== before.path.id && reloadAll())
-watch(sendAttemptCount, reloadAll)
+watch(isDrafting, (now) => now || reloadSuitData())
+watch(params, (now, before) => now.path.id !== before.path.id && reloadSuitData())
+watch(sendAttemptCount, reloadSuitData)
 
-/** Reloads after an action. A first draft gets its own reference, so the URL changes to it. */
-const done = (reference?: string) =>
-  reference && reference !== params.value.path.id
-    ? router.replace({ path: `/suits/${reference}`, query: route.query })
-    : reloadAll()
+/**
+ * Reloads the suit after an action. Drafting a suit for the first time gives it a reference number,
+ * and the page then moves to the URL with that number.
+ */
+const reloadAfterAction = (newReference?: string) =>
+  newReference && newReference !== params.value.path.id
+    ? router.replace({ path: `/suits/${newReference}`, query: route.query })
+    : reloadSuitData()
 
-/** Whether the court holds this filing. Edits do not change it unless the court asks for more. */
+/**
+ * Whether the suit has been submitted to the court. Later edits then do not reach the court, unless
+ * the court asks for a supplement.
+ */
 const isAtCourt = computed(
   () => !!page.value?.filed && !/^(unsent|supplement)$/.test(page.value.filed.stage),
 )
@@ -85,9 +91,10 @@ const staysAtCourt = computed(() =>
     : '法院已收到的材料不会同步变更；法院要求补正时，随新版本一并提交。',
 )
 /**
- * The link to the motion that informs the court of this tab's edits, once the suit is registered.
+ * The link for drafting a motion that informs the court of the edits made on the open tab. It is
+ * offered only once the court has registered the suit.
  */
-const telling = computed(() => {
+const informCourtLinks = computed(() => {
   if (
     !isRegistered.value ||
     isFilingFinished(page.value?.filed?.stage) ||
@@ -100,47 +107,54 @@ const telling = computed(() => {
       : ['amendment', '起草申请书告知法院']
   return [{ key: kind, name, to: `/suits/${page.value!.reference}?motion=${kind}` }]
 })
-const edit = async (act: Action, values: Values, files: Files) => {
-  const { says } = await sendAction(`/api/suits/${params.value.path.id}/events`, act, values, files)
-  await reloadAll()
+const saveSuitEdit = async (action: PageAction, values: Values, files: FilesByField) => {
+  const { says } = await sendAction(
+    `/api/suits/${params.value.path.id}/events`,
+    action,
+    values,
+    files,
+  )
+  await reloadSuitData()
   return isAtCourt.value ? `已保存。${staysAtCourt.value}` : says
 }
 
 /**
- * The link for drafting a motion that tells the court about the edits made on the open tab. It is
- * offered only once the court has registered the suit.
+ * The tab with the case's progress at court. It comes first once the court has registered the suit.
  */
-const COURSE = { key: 'course', name: '案件进展' }
+const PROGRESS_TAB = { key: 'course', name: '案件进展' }
 const views = computed(() => [
-  ...(isRegistered.value ? [COURSE] : []),
+  ...(isRegistered.value ? [PROGRESS_TAB] : []),
   { key: 'claim', name: '欠款计算' },
   { key: 'evidence', name: `证据 ${(page.value?.reference && page.value.evidence.length) || ''}` },
   { key: 'papers', name: `文书 ${papers.value?.papers.length || ''}` },
   { key: 'parties', name: '当事人' },
   { key: 'collected', name: '机器人采集' },
-  ...(page.value?.filed && !isRegistered.value ? [COURSE] : []),
+  ...(page.value?.filed && !isRegistered.value ? [PROGRESS_TAB] : []),
   { key: 'settlement', name: '和解' },
 ])
-const asked = computed(() => (route.query.motion ? 'course' : route.query.view))
+const requestedTab = computed(() => (route.query.motion ? 'course' : route.query.view))
 const view = computed(
-  () => views.value.find((v) => v.key === asked.value)?.key ?? views.value[0]!.key,
+  () => views.value.find((v) => v.key === requestedTab.value)?.key ?? views.value[0]!.key,
 )
 let isChosenHere = false
-const go = (key?: string) => {
+const switchToTab = (key?: string) => {
   if (!key) return
-  isChosenHere = key !== asked.value
+  isChosenHere = key !== requestedTab.value
   void router.replace({ query: { view: key } })
 }
-useKeyboardShortcuts(digitShortcuts((place) => go(views.value[place]?.key)))
+useKeyboardShortcuts(digitShortcuts((place) => switchToTab(views.value[place]?.key)))
 
-/** A link to a tab scrolls to the tabs, because the deadlines above them may fill the window. */
-const days = ref<InstanceType<typeof Deadlines>>()
+/**
+ * The deadlines panel above the tabs. It may fill the window, so when the URL names a tab, the page
+ * scrolls down to the tabs once this panel has loaded.
+ */
+const deadlinesPanel = ref<InstanceType<typeof Deadlines>>()
 const tabs = ref<HTMLElement>()
 watch(
-  [() => !!page.value && !!days.value?.isLoaded, () => route.fullPath],
+  [() => !!page.value && !!deadlinesPanel.value?.isLoaded, () => route.fullPath],
   ([isShown]) => {
     const isLow = (tabs.value?.getBoundingClientRect().top ?? 0) > innerHeight / 2
-    if (isShown && asked.value && !isChosenHere && isLow) tabs.value?.scrollIntoView()
+    if (isShown && requestedTab.value && !isChosenHere && isLow) tabs.value?.scrollIntoView()
     isChosenHere = false
   },
   { flush: 'post' },
@@ -153,17 +167,17 @@ const state = computed(() => {
   return suitStateBadge({ ...suit, is_changed: !!suit.changes }) ?? own
 })
 /** The message shown after the suit was reassigned to another officer on this page. */
-const handed = ref('')
-watch(params, () => (handed.value = ''))
-const showReassigned = async (says: string) => {
+const reassignmentMessage = ref('')
+watch(params, () => (reassignmentMessage.value = ''))
+const reloadAndShowReassignment = async (message: string) => {
   await reload()
-  handed.value = says
+  reassignmentMessage.value = message
 }
 </script>
 
 <template>
   <EmptyState v-if="error" kind="error" title="案件加载失败" :says="error">
-    <el-button size="small" @click="reloadAll">重试</el-button>
+    <el-button size="small" @click="reloadSuitData">重试</el-button>
   </EmptyState>
   <EmptyState v-if="!page && !error" kind="loading" />
   <template v-if="page">
@@ -185,27 +199,29 @@ const showReassigned = async (says: string) => {
           v-if="page.officer && hasPermission('suit.assign')"
           :suits="[page.reference]"
           link
-          @done="showReassigned"
+          @done="reloadAndShowReassignment"
         />
-        <OpenGrievance :loan="page.id" />
+        <OpenGrievanceLink :loan="page.id" />
       </div>
-      <p v-if="handed" class="soft no-print" role="status">{{ handed }}</p>
+      <p v-if="reassignmentMessage" class="soft no-print" role="status">
+        {{ reassignmentMessage }}
+      </p>
     </div>
-    <CurrentTasks :key="page.id" :page="page" @done="done" />
+    <CurrentTasks :key="page.id" :page="page" @done="reloadAfterAction" />
     <p v-if="isDrafting" class="panel waits no-print" role="status">
       <StatusBadge tone="wait">待法院共签</StatusBadge>
       新记录尚未取得法院共签。共签完成后自动继续起草，无需重复操作；可浏览其他页面，但请勿关闭本窗口。
     </p>
     <Deadlines
       :key="`days ${page.id}`"
-      ref="days"
+      ref="deadlinesPanel"
       :loan="page.id"
       :suit="page.reference"
       :has-card="!!page.now"
-      :seen="page"
-      @changed="reloadAll"
+      :reload-trigger="page"
+      @changed="reloadSuitData"
     >
-      <template #ended><SueAgain :page="page" /></template>
+      <template #ended><SueAgainButton :page="page" /></template>
     </Deadlines>
     <div ref="tabs" class="tabs no-print" role="tablist" aria-label="本案">
       <button
@@ -219,7 +235,7 @@ const showReassigned = async (says: string) => {
         :class="{ on: view === v.key }"
         :aria-keyshortcuts="`${i + 1}`"
         :title="`快捷键 ${i + 1}`"
-        @click="go(v.key)"
+        @click="switchToTab(v.key)"
       >
         {{ v.name }}
       </button>
@@ -233,11 +249,16 @@ const showReassigned = async (says: string) => {
       </EmptyState>
       <template v-if="view === 'papers'">
         <Documents v-if="papers" :page="page" :papers="papers" :story="facts?.story">
-          <CustomText v-if="facts?.own.length" :parts="facts.own" :papers="papers" :run="edit" />
+          <CustomTextEditor
+            v-if="facts?.own.length"
+            :parts="facts.own"
+            :papers="papers"
+            :run="saveSuitEdit"
+          />
         </Documents>
         <EmptyState v-else-if="!noPapers" kind="loading" />
       </template>
-      <CollectedFacts
+      <RobotCollectedData
         v-else-if="view === 'collected'"
         :id="params.path.id"
         :contract="page.contract_no"
@@ -246,8 +267,8 @@ const showReassigned = async (says: string) => {
         v-else-if="view === 'settlement'"
         :key="`settlement ${page.id}`"
         :loan="page.id"
-        :seen="page"
-        @changed="reloadAll"
+        :reload-trigger="page"
+        @changed="reloadSuitData"
       />
       <div v-else class="cols">
         <CaseProgress
@@ -255,22 +276,37 @@ const showReassigned = async (says: string) => {
           :key="`course ${page.reference}`"
           :reference="page.reference"
           :loan="page.id"
-          :seen="page"
-          @changed="reloadAll"
+          :reload-trigger="page"
+          @changed="reloadSuitData"
         />
         <div v-else-if="view === 'claim'" :key="`claim ${page.id}`" class="stack">
-          <ReceivedClaim v-if="page.taken_over" :page="page" />
-          <Claim v-else :page="page" />
-          <Deliveries :records="page.records" :delivery="page.delivery" />
-          <FactList v-if="facts?.costs" class="no-print" :sheet="facts.costs" :run="edit" />
+          <ClaimAsReceivedByCourt v-if="page.taken_over" :page="page" />
+          <ClaimCalculation v-else :page="page" />
+          <RecordDeliveryStatus :records="page.records" :delivery="page.delivery" />
+          <EditableFactList
+            v-if="facts?.costs"
+            class="no-print"
+            :sheet="facts.costs"
+            :run="saveSuitEdit"
+          />
         </div>
         <div v-else-if="view === 'evidence'" :key="`evidence ${page.id}`" class="stack">
-          <FactList v-if="facts?.evidence" class="no-print" :sheet="facts.evidence" :run="edit" />
-          <div v-if="telling.length" class="tell no-print">
+          <EditableFactList
+            v-if="facts?.evidence"
+            class="no-print"
+            :sheet="facts.evidence"
+            :run="saveSuitEdit"
+          />
+          <div v-if="informCourtLinks.length" class="tell no-print">
             <p class="note">法院已立案：补充的证据将列入清单，复核通过后提交法院。</p>
-            <ActionButtons :acts="telling" small />
+            <ActionButtons :acts="informCourtLinks" small />
           </div>
-          <EvidenceList :page="page" :papers="papers" :mendable="facts?.items" :run="edit" />
+          <EvidenceList
+            :page="page"
+            :papers="papers"
+            :editable-items="facts?.items"
+            :run="saveSuitEdit"
+          />
         </div>
         <div v-else :key="`parties ${page.id}`" class="stack">
           <EmptyState v-if="!facts && !noFacts" kind="loading" />
@@ -279,16 +315,21 @@ const showReassigned = async (says: string) => {
           </section>
           <div v-else-if="isAtCourt" class="tell">
             <p class="note">以下为下一版本的内容。{{ staysAtCourt }}</p>
-            <ActionButtons :acts="telling" small />
+            <ActionButtons :acts="informCourtLinks" small />
           </div>
-          <FactList
+          <EditableFactList
             v-for="(sheet, i) in facts?.defendants"
             :key="i"
             :role="defendantLabel(i, facts!.defendants.length)"
             :sheet="sheet"
-            :run="edit"
+            :run="saveSuitEdit"
           />
-          <FactList v-for="sheet in facts?.others" :key="sheet.title" :sheet="sheet" :run="edit" />
+          <EditableFactList
+            v-for="sheet in facts?.others"
+            :key="sheet.title"
+            :sheet="sheet"
+            :run="saveSuitEdit"
+          />
         </div>
         <SuitSidebar :page="page" :story="facts?.story" :has-parties="view !== 'parties'" />
       </div>

@@ -12,116 +12,134 @@ import { hasPermission, session } from '../common/session'
 import { useVirtualScroll } from '../common/virtual-scroll'
 import ListExportButtons from '../common/ListExportButtons.vue'
 import { joinFilterLabels, type ExportColumn } from '../common/list-export'
-import { bank } from './client'
+import { bank } from './api-client'
 import ReassignBar from './officers/ReassignBar.vue'
-import { useSuitSelection } from './officers/selection'
-import { useRobotCollection } from './robots/collecting'
+import { useSuitSelection } from './officers/suit-selection'
+import { useRobotCollection } from './robots/collection-request'
 import BulkDrafting from './suits/BulkDrafting.vue'
-import Filters from './suits/Filters.vue'
-import Screening from './suits/Screening.vue'
-import { useFilter } from './suits/url-filter'
-import { draft, drafting } from './suits/drafting'
-import { VIEWS, matches, rowOfLoan, rowOfSuit, type Loan, type Row } from './suits/rows'
-import { useColumns } from './suits/columns'
-import { useCursor } from './suits/cursor'
+import SuitListFilters from './suits/SuitListFilters.vue'
+import LoanScreeningResults from './suits/LoanScreeningResults.vue'
+import { useUrlSyncedFilter } from './suits/url-filter'
+import { draftSuitsForLoans, drafting } from './suits/drafting'
+import {
+  VIEWS,
+  matchesSuitListFilter,
+  loanToListRow,
+  suitToListRow,
+  type ListedLoan,
+  type SuitListRow,
+} from './suits/rows'
+import { useVisibleColumns } from './suits/columns'
+import { useRowCursor } from './suits/row-cursor'
 
 /**
- * HEIGHT is a row's height in px and must match the style below. SPARE rows are drawn beyond the
- * viewport, as many as an expanded row can displace.
+ * ROW_HEIGHT is in px and must match the CSS. SPARE_ROWS is the number of rows drawn beyond the
+ * viewport, enough to make up for the height of an expanded row.
  */
-const HEIGHT = 38,
-  SPARE = 20
-/** A right that expires within this many days is shown in red. */
+const ROW_HEIGHT = 38,
+  SPARE_ROWS = 20
+/** A limitation or guarantee period that ends within this many days is shown in red. */
 const SOON_DAYS = 7
 
 const router = useRouter()
 const today = computed(() => session.value!.today)
 const mayDraft = computed(() => hasPermission('suit.draft'))
-const mayHand = computed(() => hasPermission('suit.assign'))
-const hasTicks = computed(() => (mayDraft.value || mayHand.value) && !isPrinting.value)
+const mayReassign = computed(() => hasPermission('suit.assign'))
+const hasTicks = computed(() => (mayDraft.value || mayReassign.value) && !isPrinting.value)
 const { data, error, reload } = useLoad(() => getDataOrThrow(bank.GET('/api/suits')), 300)
 
-const filter = useFilter()
+const filter = useUrlSyncedFilter()
 const all = computed(() => [
-  ...(data.value?.loans.map(rowOfLoan) ?? []),
-  ...(data.value?.suits.map(rowOfSuit) ?? []),
+  ...(data.value?.loans.map(loanToListRow) ?? []),
+  ...(data.value?.suits.map(suitToListRow) ?? []),
 ])
-const found = computed(() => all.value.filter((row) => matches(row, filter.value, today.value)))
-const clear = () =>
+const found = computed(() =>
+  all.value.filter((row) => matchesSuitListFilter(row, filter.value, today.value)),
+)
+const resetFilter = () =>
   (filter.value = { view: 'all', stage: '', text: '', branch: '', within: 0, officer: 0 })
 
-/** Whether the tab and the stage filter admit only loans or only suits. */
-const only = computed(() =>
+/**
+ * 'loans' or 'suits' if the current filter shows only that kind of row, and otherwise undefined.
+ */
+const onlyRowKind = computed(() =>
   filter.value.stage || filter.value.officer
     ? 'suits'
     : VIEWS.find(({ key }) => key === filter.value.view)?.of,
 )
 const RESULT_HEADINGS = { loans: '筛查结果', suits: '案号', both: '筛查结果或案号' }
-/** The width in px of the stage's column, which fits the longest label. Loans have no stage. */
+/**
+ * The width in px of the case stage column, which fits the longest label. It is 0 if only loans are
+ * listed, because loans have no stage.
+ */
 const stageWidth = computed(() => {
-  if (only.value === 'loans') return 0
+  if (onlyRowKind.value === 'loans') return 0
   return (
     52 + 12 * all.value.reduce((n, row) => Math.max(n, row.suit ? row.state.word.length : 0), 3)
   )
 })
-const has = useColumns(stageWidth)
+const visibleColumns = useVisibleColumns(stageWidth)
 const body = ref<HTMLElement>()
-const { first, shown, before, after } = useVirtualScroll(found, HEIGHT, body, SPARE)
+const { first, shown, before, after } = useVirtualScroll(found, ROW_HEIGHT, body, SPARE_ROWS)
 const open = ref<string>()
-const unfold = (row?: Row) => {
+const toggleScreeningDetails = (row?: SuitListRow) => {
   if (row?.loan) open.value = open.value === row.key ? undefined : row.key
 }
-const enter = (row?: Row) =>
-  row?.suit ? void router.push(`/suits/${row.suit.reference}`) : unfold(row)
-const { cursor, move } = useCursor(found, HEIGHT, body)
+const openSuitOrExpandLoan = (row?: SuitListRow) =>
+  row?.suit ? void router.push(`/suits/${row.suit.reference}`) : toggleScreeningDetails(row)
+const { cursor, move } = useRowCursor(found, ROW_HEIGHT, body)
 watch(filter, () => (cursor.value = 0), { deep: true })
 
 const robots = useRobotCollection()
-const chosen = ref(new Map<string, Loan>())
-/** Changes the selection, and clears the last bulk results, which would hide the selection bar. */
-const choose = (next: Map<string, Loan>) => {
-  chosen.value = next
+const chosen = ref(new Map<string, ListedLoan>())
+/**
+ * Sets the selected loans. It also clears the results of the last bulk action, because they are
+ * shown in place of the bulk action bar.
+ */
+const setSelectedLoans = (loansById: Map<string, ListedLoan>) => {
+  chosen.value = loansById
   if (drafting.isRunning) return
   drafting.results = []
-  robots.close()
+  robots.clearOutcome()
 }
 const draftable = computed(() =>
-  [...chosen.value.values()].filter((loan) => rowOfLoan(loan).view !== 'stop'),
+  [...chosen.value.values()].filter((loan) => loanToListRow(loan).view !== 'stop'),
 )
 const listedSuits = computed(() => found.value.flatMap((row) => row.suit?.reference ?? []))
-const handing = reactive(useSuitSelection(listedSuits))
+const suitSelection = reactive(useSuitSelection(listedSuits))
 // Loans and suits have different bulk actions, so only one of the two is selected at a time.
 watch(
-  () => handing.chosen.size,
-  (n) => n && choose(new Map()),
+  () => suitSelection.chosen.size,
+  (n) => n && setSelectedLoans(new Map()),
 )
 watch(
   () => chosen.value.size,
-  (n) => n && handing.clear(),
+  (n) => n && suitSelection.clear(),
 )
-const toggle = (row?: Row) => {
-  if (row?.suit && mayHand.value) handing.toggle(row.key)
+const toggleRowSelection = (row?: SuitListRow) => {
+  if (row?.suit && mayReassign.value) suitSelection.toggle(row.key)
   if (!row?.loan || !mayDraft.value) return
   const next = new Map(chosen.value)
   if (!next.delete(row.key)) next.set(row.key, row.loan)
-  choose(next)
+  setSelectedLoans(next)
 }
 const ready = computed(() => found.value.filter((row) => row.view === 'ready'))
 const hasAllReady = computed(
   () => ready.value.length > 0 && ready.value.every((row) => chosen.value.has(row.key)),
 )
-const toggleReady = () => {
+const toggleAllLoansReadyToSue = () => {
   const next = new Map(chosen.value)
   const had = hasAllReady.value
   for (const row of ready.value)
     if (had) next.delete(row.key)
     else next.set(row.key, row.loan!)
-  choose(next)
+  setSelectedLoans(next)
 }
 /**
- * The number of selected rows that the filter hides. Bulk actions include them, so the bar warns.
+ * The number of selected loans that the filter hides. Bulk actions include these loans, so the bulk
+ * action bar warns about them.
  */
-const hidden = computed(() => {
+const hiddenSelectedCount = computed(() => {
   const seen = new Set(found.value.map((row) => row.key))
   return [...chosen.value.keys()].filter((key) => !seen.has(key)).length
 })
@@ -133,9 +151,12 @@ watch(data, (now) => {
   )
 })
 
-const start = async (loans: Loan[], decisions?: Record<string, string>) => {
+const draftSuitsAndReload = async (
+  loans: ListedLoan[],
+  overrideReasons?: Record<string, string>,
+) => {
   if (drafting.isRunning) return
-  await draft(loans, decisions)
+  await draftSuitsForLoans(loans, overrideReasons)
   chosen.value = new Map()
   await reload()
 }
@@ -143,24 +164,26 @@ const start = async (loans: Loan[], decisions?: Record<string, string>) => {
  * The reason that the pre-suit check gives when a loan lacks required data. Robots can collect such
  * data.
  */
-const LACKS = '缺少必填内容'
-const lacking = computed(() => found.value.filter((row) => row.loan && row.reason === LACKS))
-const collect = async (rows: { contractNo: string }[]) => {
+const MISSING_DATA_REASON = '缺少必填内容'
+const lacking = computed(() =>
+  found.value.filter((row) => row.loan && row.reason === MISSING_DATA_REASON),
+)
+const requestRobotCollection = async (rows: { contractNo: string }[]) => {
   if (await robots.collect(rows.map((row) => row.contractNo))) chosen.value = new Map()
 }
 useKeyboardShortcuts({
   j: () => move(1),
   k: () => move(-1),
-  x: () => toggle(found.value[cursor.value]),
-  ' ': () => unfold(found.value[cursor.value]),
-  Enter: () => enter(found.value[cursor.value]),
+  x: () => toggleRowSelection(found.value[cursor.value]),
+  ' ': () => toggleScreeningDetails(found.value[cursor.value]),
+  Enter: () => openSuitOrExpandLoan(found.value[cursor.value]),
   Escape: () => (open.value = undefined),
 })
 const title = computed(() =>
   data.value?.counts.ready ? `${data.value.counts.ready} 笔逾期贷款可起诉` : '诉讼案件',
 )
 
-const COLUMNS: ExportColumn<Row>[] = [
+const COLUMNS: ExportColumn<SuitListRow>[] = [
   ['借款人', (row) => row.borrower],
   ['合同号', (row) => row.contractNo],
   ['欠款（元）', (row) => row.total, 'money'],
@@ -195,7 +218,7 @@ const conditions = computed(() => {
       v-if="hasPermission('robot.collect') && lacking.length"
       class="no-print"
       :loading="robots.isSending.value"
-      @click="collect(lacking)"
+      @click="requestRobotCollection(lacking)"
       >采集缺失信息（{{ lacking.length }} 件）</el-button
     >
     <ListExportButtons
@@ -207,7 +230,7 @@ const conditions = computed(() => {
     />
   </div>
   <section class="panel" aria-label="诉讼案件">
-    <Filters v-model="filter" :rows="all" />
+    <SuitListFilters v-model="filter" :rows="all" />
     <EmptyState v-if="error" kind="error" title="列表加载失败" :says="error">
       <el-button size="small" @click="reload">重试</el-button>
     </EmptyState>
@@ -224,25 +247,25 @@ const conditions = computed(() => {
       <colgroup>
         <col v-if="hasTicks" class="c-tick" />
         <col class="c-name" />
-        <col v-if="has.no" class="c-no" />
+        <col v-if="visibleColumns.no" class="c-no" />
         <col class="c-sum" />
-        <col v-if="has.days" class="c-days" />
+        <col v-if="visibleColumns.days" class="c-days" />
         <col v-if="stageWidth" :style="{ width: isPrinting ? '10%' : `${stageWidth}px` }" />
         <col />
-        <col v-if="has.officer" class="c-officer" />
-        <col v-if="has.end" class="c-end" />
-        <col v-if="has.branch" class="c-branch" />
+        <col v-if="visibleColumns.officer" class="c-officer" />
+        <col v-if="visibleColumns.end" class="c-end" />
+        <col v-if="visibleColumns.branch" class="c-branch" />
       </colgroup>
       <thead>
         <tr aria-rowindex="1">
           <th v-if="hasTicks" class="tick">
             <input
-              v-if="only === 'suits' || !mayDraft"
+              v-if="onlyRowKind === 'suits' || !mayDraft"
               type="checkbox"
-              :checked="handing.hasAll"
-              :disabled="!mayHand || !listedSuits.length"
+              :checked="suitSelection.hasAll"
+              :disabled="!mayReassign || !listedSuits.length"
               aria-label="全选当前列出的案件"
-              @change="handing.toggleAll"
+              @change="suitSelection.toggleAll"
             />
             <input
               v-else
@@ -250,18 +273,18 @@ const conditions = computed(() => {
               :checked="hasAllReady"
               :disabled="!ready.length"
               aria-label="全选当前列出的可起诉贷款"
-              @change="toggleReady"
+              @change="toggleAllLoansReadyToSue"
             />
           </th>
           <th>借款人</th>
-          <th v-if="has.no">合同号</th>
+          <th v-if="visibleColumns.no">合同号</th>
           <th class="right">欠款（元）</th>
-          <th v-if="has.days" class="right">逾期</th>
+          <th v-if="visibleColumns.days" class="right">逾期</th>
           <th v-if="stageWidth">案件阶段</th>
-          <th>{{ RESULT_HEADINGS[only ?? 'both'] }}</th>
-          <th v-if="has.officer">经办人</th>
-          <th v-if="has.end">最早届满</th>
-          <th v-if="has.branch">支行</th>
+          <th>{{ RESULT_HEADINGS[onlyRowKind ?? 'both'] }}</th>
+          <th v-if="visibleColumns.officer">经办人</th>
+          <th v-if="visibleColumns.end">最早届满</th>
+          <th v-if="visibleColumns.branch">支行</th>
         </tr>
       </thead>
       <tbody ref="body">
@@ -270,25 +293,25 @@ const conditions = computed(() => {
           <tr
             :class="{
               cursor: first + i === cursor,
-              chosen: chosen.has(row.key) || handing.chosen.has(row.key),
+              chosen: chosen.has(row.key) || suitSelection.chosen.has(row.key),
             }"
             :aria-rowindex="first + i + 2"
             @click="cursor = first + i"
           >
             <td v-if="hasTicks" class="tick">
               <input
-                v-if="row.suit && mayHand"
+                v-if="row.suit && mayReassign"
                 type="checkbox"
-                :checked="handing.chosen.has(row.key)"
+                :checked="suitSelection.chosen.has(row.key)"
                 :aria-label="`移交${row.borrower}一案`"
-                @change="toggle(row)"
+                @change="toggleRowSelection(row)"
               />
               <input
                 v-else-if="row.loan && mayDraft"
                 type="checkbox"
                 :checked="chosen.has(row.key)"
                 :aria-label="`选中${row.borrower}`"
-                @change="toggle(row)"
+                @change="toggleRowSelection(row)"
               />
             </td>
             <td class="name" :title="row.borrower">
@@ -296,12 +319,14 @@ const conditions = computed(() => {
                 row.borrower
               }}</RouterLink><template v-else>{{ row.borrower }}</template>
             </td>
-            <td v-if="has.no" class="num soft" :title="row.contractNo">{{ row.contractNo }}</td>
+            <td v-if="visibleColumns.no" class="num soft" :title="row.contractNo">
+              {{ row.contractNo }}
+            </td>
             <td class="right num sum">
               <span v-if="row.totalLabel" class="note">{{ row.totalLabel }}&ensp;</span
               >{{ row.total ? formatYuan(row.total) : '' }}
             </td>
-            <td v-if="has.days" class="right num">
+            <td v-if="visibleColumns.days" class="right num">
               {{ row.since ? `${daysBetween(row.since, today)} 天` : '' }}
             </td>
             <td v-if="stageWidth" class="stage">
@@ -313,7 +338,7 @@ const conditions = computed(() => {
                 v-if="row.loan"
                 type="button"
                 :aria-expanded="open === row.key"
-                @click="unfold(row)"
+                @click="toggleScreeningDetails(row)"
               >
                 <StatusBadge :tone="row.state.tone">{{ row.state.word }}</StatusBadge><span>{{
                   row.reason
@@ -321,8 +346,10 @@ const conditions = computed(() => {
               </button>
               <span v-else class="soft">{{ row.reason }}</span>
             </td>
-            <td v-if="has.officer" :title="row.suit?.officer">{{ row.suit?.officer }}</td>
-            <td v-if="has.end" class="end">
+            <td v-if="visibleColumns.officer" :title="row.suit?.officer">
+              {{ row.suit?.officer }}
+            </td>
+            <td v-if="visibleColumns.end" class="end">
               <template v-if="row.expiry">
                 <span class="num">{{ formatDateWithYearIfFar(today, row.expiry.on) }}</span>
                 <span
@@ -335,12 +362,15 @@ const conditions = computed(() => {
                 >
               </template>
             </td>
-            <td v-if="has.branch" class="soft" :title="row.branch">{{ row.branch }}</td>
+            <td v-if="visibleColumns.branch" class="soft" :title="row.branch">{{ row.branch }}</td>
           </tr>
           <tr v-if="row.loan && open === row.key" class="detail">
             <td v-if="hasTicks" />
-            <td :colspan="has.columns">
-              <Screening :id="row.loan.id" @draft="(why) => start([row.loan!], why)" />
+            <td :colspan="visibleColumns.columns">
+              <LoanScreeningResults
+                :id="row.loan.id"
+                @draft="(why) => draftSuitsAndReload([row.loan!], why)"
+              />
             </td>
           </tr>
         </template>
@@ -359,23 +389,23 @@ const conditions = computed(() => {
       title="暂无符合条件的案件"
       says="请放宽条件，或查看全部。"
     >
-      <el-button @click="clear">清除条件</el-button>
+      <el-button @click="resetFilter">清除条件</el-button>
     </EmptyState>
   </section>
   <BulkDrafting
     :chosen="[...chosen.values()]"
-    :hidden="hidden"
+    :hidden="hiddenSelectedCount"
     :stopped="chosen.size - draftable.length"
     :robots="robots"
-    @collect="collect([...chosen.values()].map(rowOfLoan))"
-    @draft="start(draftable)"
+    @collect="requestRobotCollection([...chosen.values()].map(loanToListRow))"
+    @draft="draftSuitsAndReload(draftable)"
     @clear="chosen = new Map()"
   />
   <ReassignBar
-    :suits="[...handing.chosen]"
-    :hidden="handing.hidden"
+    :suits="[...suitSelection.chosen]"
+    :hidden="suitSelection.hidden"
     @done="reload"
-    @clear="handing.clear"
+    @clear="suitSelection.clear"
   />
 </template>
 

@@ -4,18 +4,18 @@ import { useRoute } from 'vue-router'
 import EmptyState from '../common/EmptyState.vue'
 import { getDataOrThrow } from '../common/client'
 import { useLoad } from '../common/use-load'
-import { bank } from './client'
+import { bank } from './api-client'
 import ActionButtons from './ui/ActionButtons.vue'
 import PageHeader from './ui/PageHeader.vue'
 import WorklistItem from './ui/WorklistItem.vue'
 import Worklist from './ui/Worklist.vue'
 import { sendAction } from './ui/send-action'
-import type { Action, Files, Values } from './ui/types'
-import { useToday } from './today'
+import type { PageAction, FilesByField, Values } from './ui/types'
+import { useMenuCounts } from './menu-counts'
 
 /**
- * A generic worklist page. The server supplies all texts in the schema Process, so a new kind of
- * list needs only a route. `?item=` selects an item.
+ * A generic page for a list of work items, such as complaints. The server supplies all texts (API
+ * schema `Process`), so a new kind of list needs only a route. `?item=` selects an item.
  */
 const props = defineProps<{
   source:
@@ -29,7 +29,7 @@ const props = defineProps<{
 }>()
 const { data, error, reload } = useLoad(() => getDataOrThrow(bank.GET(props.source)))
 const emit = defineEmits<{ answer: [answer: unknown] }>()
-const frame = useToday()
+const menuCounts = useMenuCounts()
 const chosen = ref(useRoute().query.item?.toString())
 const text = ref('')
 watch(
@@ -46,7 +46,7 @@ const count = computed(() => data.value?.groups.flatMap(({ items }) => items).le
 const groups = computed(() =>
   (data.value?.groups ?? []).map(({ name, items }) => ({
     name,
-    // The reserve fund is listed among the claims for compensation, but has no number.
+    // The compensation list includes the reserve fund as an item. Unlike a claim, it has no number.
     items: items
       .map((one) => (one.key === 'fund' ? { ...one, number: '' } : one))
       .filter(({ title, number, says }) =>
@@ -54,14 +54,15 @@ const groups = computed(() =>
       ),
   })),
 )
-const sendTo = (url: string) => async (act: Action, values: Values, files: Files) => {
-  const answer = await sendAction<{ says?: string; number?: unknown }>(url, act, values, files)
-  emit('answer', answer)
-  void frame.reload()
-  await reload()
-  if (typeof answer.number === 'string') chosen.value = answer.number
-  return answer.says
-}
+const makeWorklistActionSender =
+  (url: string) => async (action: PageAction, values: Values, files: FilesByField) => {
+    const answer = await sendAction<{ says?: string; number?: unknown }>(url, action, values, files)
+    emit('answer', answer)
+    void menuCounts.reload()
+    await reload()
+    if (typeof answer.number === 'string') chosen.value = answer.number
+    return answer.says
+  }
 </script>
 
 <template>
@@ -72,7 +73,9 @@ const sendTo = (url: string) => async (act: Action, values: Values, files: Files
   <template v-if="data">
     <PageHeader :title="data.title">
       {{ data.context }}
-      <template #do><ActionButtons :acts="data.begin" :run="sendTo(source)" /></template>
+      <template #do
+        ><ActionButtons :acts="data.begin" :run="makeWorklistActionSender(source)"
+      /></template>
     </PageHeader>
     <section v-if="!count" class="panel">
       <h2 class="sr">清单</h2>
@@ -90,7 +93,7 @@ const sendTo = (url: string) => async (act: Action, values: Values, files: Files
           <ActionButtons
             :key="item.key"
             :acts="item.acts"
-            :run="sendTo(`${source}/${item.key}/events`)"
+            :run="makeWorklistActionSender(`${source}/${item.key}/events`)"
           />
         </WorklistItem>
       </template>

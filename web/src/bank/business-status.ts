@@ -3,15 +3,22 @@ import type { components } from '../api/bank'
 import { CURRENT_CAPTIONS } from '../common/client'
 import { session } from '../common/session'
 
-type Business = components['schemas']['Business']
-/** Whether new business is stopped, the deadlines of the worklists, and the open complaints. */
-export const business = shallowRef<Business>()
+type BusinessStatus = components['schemas']['Business']
+/**
+ * The status that all pages share: whether new business is suspended, the deadlines of work items,
+ * and the open customer complaints.
+ */
+export const businessStatus = shallowRef<BusinessStatus>()
 
-/** Reloads `business` without extending the session. After a failure it keeps its last value. */
-export const reloadBusiness = async (): Promise<void> => {
+/**
+ * Reloads `businessStatus` without extending the session. After a failure it keeps the last value.
+ */
+export const reloadBusinessStatus = async (): Promise<void> => {
   if (!session.value) return
   const headers = { ...CURRENT_CAPTIONS, 'X-Unattended': '1' }
-  business.value = await fetch('/api/business', { headers })
-    .then(async (answer) => (answer.ok ? ((await answer.json()) as Business) : business.value))
-    .catch(() => business.value)
+  businessStatus.value = await fetch('/api/business', { headers })
+    .then(async (answer) =>
+      answer.ok ? ((await answer.json()) as BusinessStatus) : businessStatus.value,
+    )
+    .catch(() => businessStatus.value)
 }

@@ -39,7 +39,7 @@ const CHAPTERS: [RegExp, string][] = [
 ]
 
 /** The chapter of the manuals for this page and the person who is signed in. */
-export const helpFor = ({ path, query }: Route): string => {
+export const helpChapterForRoute = ({ path, query }: Route): string => {
   if (path.startsWith('/settings') && hasPermission('suit.review'))
     return 'reviewer.html#修改诉讼设置'
   if (path.startsWith('/suits/')) {

@@ -30,10 +30,10 @@ const ENTRIES = {
   compliance: { to: '/compliance', name: '合规对照', act: 'status' },
   log: { to: '/log', name: '操作日志', act: 'log.read' },
 }
-export type EntryName = keyof typeof ENTRIES
+export type MenuEntryKey = keyof typeof ENTRIES
 
-/** The pages of a section share one menu entry, and show each other as tabs. */
-const SECTIONS: { name: string; tabs: EntryName[] }[] = [
+/** Groups of pages that share one menu entry. Each page shows the pages of its group as tabs. */
+const SECTIONS: { name: string; tabs: MenuEntryKey[] }[] = [
   {
     name: '工单',
     tabs: ['grievances', 'compensations', 'consents', 'agreements', 'exports', 'incidents', 'exit'],
@@ -41,8 +41,8 @@ const SECTIONS: { name: string; tabs: EntryName[] }[] = [
   { name: '人员与权限', tabs: ['accounts', 'callers'] },
 ]
 
-/** The steps of a suit, in their order. */
-const LITIGATION: EntryName[] = [
+/** The menu entries for litigation, in the order in which a suit passes through them. */
+const LITIGATION_ENTRIES: MenuEntryKey[] = [
   'suits',
   'filings',
   'hearings',
@@ -52,29 +52,29 @@ const LITIGATION: EntryName[] = [
 ]
 
 /** Each role's menu, in groups. The first entry is the start page. */
-const MENUS: Record<string, EntryName[][]> = {
+const MENUS: Record<string, MenuEntryKey[][]> = {
   officer: [
     ['today'],
     ['loans', 'notices', 'intake'],
-    LITIGATION,
+    LITIGATION_ENTRIES,
     ['robots', 'grievances', 'settings'],
   ],
   reviewer: [
     ['review', 'today'],
     ['loans', 'notices'],
-    LITIGATION,
+    LITIGATION_ENTRIES,
     ['reports', 'exports', 'settings'],
   ],
   chief: [
     ['reports', 'today'],
     ['loans', 'notices'],
-    LITIGATION,
+    LITIGATION_ENTRIES,
     ['grievances', 'alarms', 'accounts', 'settings'],
   ],
   protection: [
     ['grievances', 'today'],
     ['loans', 'notices'],
-    LITIGATION,
+    LITIGATION_ENTRIES,
     ['compliance', 'settings'],
   ],
   treasurer: [['fees'], ['compensations', 'today']],
@@ -87,25 +87,25 @@ const MENUS: Record<string, EntryName[][]> = {
   auditor: [['log'], ['accounts', 'alarms', 'compliance']],
 }
 
-const isOffered = (key: EntryName) =>
+const isMenuEntryAvailable = (key: MenuEntryKey) =>
   hasPermission(ENTRIES[key].act) && routes.some(({ path }) => path === ENTRIES[key].to)
-const sectionAt = (path: string) =>
+const menuSectionForPath = (path: string) =>
   SECTIONS.find(({ tabs }) => tabs.some((key) => ENTRIES[key].to === path))
 
-export const tabsAt = (path: string) =>
-  (sectionAt(path)?.tabs ?? []).filter(isOffered).map((key) => ENTRIES[key])
+export const sectionTabsForPath = (path: string) =>
+  (menuSectionForPath(path)?.tabs ?? []).filter(isMenuEntryAvailable).map((key) => ENTRIES[key])
 
-export const menu = () =>
-  (MENUS[session.value?.role ?? ''] ?? []).flatMap((group, place) =>
-    group.filter(isOffered).map((key, i) => {
+export const buildMenuForCurrentUser = () =>
+  (MENUS[session.value?.role ?? ''] ?? []).flatMap((group, groupIndex) =>
+    group.filter(isMenuEntryAvailable).map((key, i) => {
       const { to, name } = ENTRIES[key]
-      const relatedPaths = tabsAt(to).map((tab) => tab.to)
+      const relatedPaths = sectionTabsForPath(to).map((tab) => tab.to)
       return {
         key,
         to,
-        name: sectionAt(to)?.name ?? name,
+        name: menuSectionForPath(to)?.name ?? name,
         relatedPaths,
-        startsGroup: place > 0 && i === 0,
+        startsGroup: groupIndex > 0 && i === 0,
       }
     }),
   )

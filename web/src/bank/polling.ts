@@ -5,13 +5,13 @@ const EVERY_S = 5
 const AFTER_ERROR_S = 30
 
 /**
- * Loads a page's data and polls for changes since the last response. `join` merges the changes into
- * the current data. Polling does not extend the session.
+ * Loads a page's data, and then polls for changes since the last response. `merge` applies the
+ * changes to the current data. Polling does not extend the session.
  */
-export const usePolled = <T extends object>(
+export const usePolledData = <T extends object>(
   path: string | (() => string),
-  ask: () => Promise<{ data?: T; error?: unknown; response: Response }>,
-  join: (shown: T, news: T) => T = (_, news) => news,
+  fetchInitial: () => Promise<{ data?: T; error?: unknown; response: Response }>,
+  merge: (shown: T, changes: T) => T = (_, changes) => changes,
 ): LoadingState<T> => {
   const marks = new WeakMap<T, string | null>()
   const marked = (data: T, response: Response): T => {
@@ -19,28 +19,29 @@ export const usePolled = <T extends object>(
     return data
   }
   const loaded = useLoad(async () => {
-    const call = ask()
+    const call = fetchInitial()
     return marked(await getDataOrThrow(call), (await call).response)
   })
 
-  const askNews = async (shown: T, mark: string) => {
+  const fetchChanges = async (shown: T, mark: string) => {
     const url = typeof path === 'string' ? path : path()
     const answer = await fetch(`${url}${url.includes('?') ? '&' : '?'}since=${mark}`, {
       headers: { ...CURRENT_CAPTIONS, 'X-Unattended': '1' },
     })
-    // Ignore an expired session here. The user's next action opens the sign-in.
+    // Status 204 means no changes. An expired session (401) is ignored here, because the user's
+    // next action opens the sign-in dialog.
     if (answer.status === 204 || answer.status === 401) return
     if (!answer.ok) return loaded.reload()
-    const news = (await answer.json()) as T
-    if (loaded.data.value === shown) loaded.data.value = marked(join(shown, news), answer)
+    const changes = (await answer.json()) as T
+    if (loaded.data.value === shown) loaded.data.value = marked(merge(shown, changes), answer)
   }
-  // If the poll fails, reload everything. Only that reload's error is shown.
-  const keepUp = async () => {
+  // If a poll fails, reload all the data. The user sees an error only if that reload fails too.
+  const pollOnce = async () => {
     const shown = loaded.data.value
     const mark = shown && marks.get(shown)
-    if (mark) await askNews(shown, mark).catch(loaded.reload)
+    if (mark) await fetchChanges(shown, mark).catch(loaded.reload)
   }
-  loaded.startPolling(EVERY_S, () => !loaded.error.value, keepUp)
+  loaded.startPolling(EVERY_S, () => !loaded.error.value, pollOnce)
   loaded.startPolling(AFTER_ERROR_S, () => !!loaded.error.value)
   return loaded
 }

@@ -1,6 +1,6 @@
 // The total of the list of cases in enforcement.
 import { expect, test } from 'vitest'
-import { totalOwed } from '../../src/bank/enforcement'
+import { totalOwed } from '../../src/bank/enforcement-list'
 
 test('a debt that two suits claim counts once', () => {
   const row = (total, is_debt_repeated) => ({ enforcement: { owed: { total } }, is_debt_repeated })

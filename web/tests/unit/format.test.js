@@ -1,7 +1,7 @@
 // Money and dates as the pages show them.
 import { expect, test } from 'vitest'
-import { day } from '../../src/bank/ui/day'
-import { sumOf } from '../../src/bank/suits/rows'
+import { formatShortDate } from '../../src/bank/ui/short-date'
+import { sumAmounts } from '../../src/bank/suits/rows'
 import { formatFieldValue } from '../../src/common/format-field-value'
 import {
   formatDateWithYearIfFar,
@@ -27,7 +27,7 @@ test.each([
   [['0.01', '0.02'], '0.03'],
   [['0.10', '0.20', '99.70'], '100.00'],
   [['90071992547409.93', '0.01'], '90071992547409.94'],
-])('the sum of %j is exactly %s', (amounts, sum) => expect(sumOf(amounts)).toBe(sum))
+])('the sum of %j is exactly %s', (amounts, sum) => expect(sumAmounts(amounts)).toBe(sum))
 
 test('dates have no leading zeros', () => {
   expect(monthDay('2026-01-05')).toBe('1月5日')
@@ -54,9 +54,9 @@ test('the year appears where the day could be mistaken', () => {
   expect(formatDateWithYearIfFar('2026-01-01', '2026-10-28')).toBe('10月28日')
   expect(formatDateWithYearIfFar('2026-01-01', '2026-10-29')).toBe('2026年10月29日')
   session.value = { today: '2026-01-10' }
-  expect(day('2026-01-02')).toBe('1月2日')
-  expect(day('2025-12-31')).toBe('2025年12月31日')
-  expect(day('2026-12-31')).toBe('2026年12月31日')
+  expect(formatShortDate('2026-01-02')).toBe('1月2日')
+  expect(formatShortDate('2025-12-31')).toBe('2025年12月31日')
+  expect(formatShortDate('2026-12-31')).toBe('2026年12月31日')
 })
 
 test("a signature's time is worded although its field is a text", () => {

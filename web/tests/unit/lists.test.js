@@ -1,6 +1,6 @@
 // Filtering and sorting of the bank's list of suits and of the court's inbox.
 import { expect, test } from 'vitest'
-import { matches, rowOfLoan, rowOfSuit } from '../../src/bank/suits/rows'
+import { matchesSuitListFilter, loanToListRow, suitToListRow } from '../../src/bank/suits/rows'
 import {
   CASE_STATES,
   RECORDS_CHANGED_BADGE,
@@ -11,7 +11,7 @@ import { inOrder, filingPath } from '../../src/court/filings/queue'
 
 const TODAY = '2026-03-01'
 const expiry = { on: '2026-03-31' }
-const loan = rowOfLoan({
+const loan = loanToListRow({
   id: 'a',
   borrower: '王五',
   contract_no: 'LS2025-07',
@@ -19,7 +19,7 @@ const loan = rowOfLoan({
   result: 'ready',
   expiry,
 })
-const suit = rowOfSuit({
+const suit = suitToListRow({
   reference: 'S1',
   state: 'approved',
   sub_branch: '西区',
@@ -27,7 +27,9 @@ const suit = rowOfSuit({
   filed: { stage: 'filed', case_number: '（2026）鲁9922民初7号' },
 })
 const found = (filter) =>
-  [loan, suit].filter((row) => matches(row, { view: 'all', ...filter }, TODAY)).map((r) => r.key)
+  [loan, suit]
+    .filter((row) => matchesSuitListFilter(row, { view: 'all', ...filter }, TODAY))
+    .map((r) => r.key)
 
 test.each([
   [{}, ['a', 'S1']],
@@ -56,12 +58,12 @@ test.each([
   ['paid', undefined, 'ended'],
   ['rejected', undefined, 'ended'],
 ])('a suit in the stage %s that is owed %j is under the tab %s', (code, owed, view) =>
-  expect(rowOfSuit({ state: 'approved', progress: { code }, owed }).view).toBe(view),
+  expect(suitToListRow({ state: 'approved', progress: { code }, owed }).view).toBe(view),
 )
 
 test('a dropped suit has neither a state nor a deadline', () => {
   expect(suitStateBadge({ state: 'dropped', filed: { stage: 'filed' } })).toBeUndefined()
-  expect(rowOfSuit({ state: 'dropped', expiry }).expiry).toBeUndefined()
+  expect(suitToListRow({ state: 'dropped', expiry }).expiry).toBeUndefined()
 })
 
 test('changed records replace the state only until the suit is filed', () => {

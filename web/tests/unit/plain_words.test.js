@@ -1,7 +1,7 @@
 // Short citations and error codes from the server become text for people.
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { compareWithLedger } from '../../src/bank/suit/ledger-comparison'
+import { compareWithBookedPrincipal } from '../../src/bank/suit/balance-comparison'
 import { expandLawCitations } from '../../src/common/law-citation'
 import { stripErrorCode } from '../../src/common/format'
 
@@ -25,7 +25,7 @@ test('a message loses the code that scripts look for, and nothing else', () => {
 test('a repayment without a balance leaves the earlier comparison standing', () => {
   const balance = { note: 'JJ-1', own: '9.00', ours: '9.00', at: '2026-07-21', repaid_since: 1 }
   const suit = { notes: [{}], claim: { cutoff: '2026-07-22' } }
-  expect(compareWithLedger({ balances: [balance], findings: [], suit })).toMatchObject({
+  expect(compareWithBookedPrincipal({ balances: [balance], findings: [], suit })).toMatchObject({
     tone: 'wait',
     word: '本金仅核对至 2026年7月21日',
     notes: [expect.any(String), '此后的 1 笔还款未载明余额'],

@@ -1,22 +1,25 @@
 // The rates, unknown sums and usual periods of the recovery report.
 import { expect, test } from 'vitest'
-import { percent } from '../../src/bank/reports/figures'
-import { textOf, usualPeriods } from '../../src/bank/reports/recoveries'
+import { formatPercentage } from '../../src/bank/reports/suit-report'
+import { formatRecoveryFigure, presetReportPeriods } from '../../src/bank/reports/recovery-report'
 
 test('a rate has two decimals and is rounded half up', () => {
-  expect(percent('30000.00', '3614457.83')).toBe('0.83')
-  expect(percent('1.01', '200.00')).toBe('0.51')
-  expect(percent(undefined, '5.00')).toBe('0.00')
-  expect(percent('5.00', undefined)).toBeUndefined()
+  expect(formatPercentage('30000.00', '3614457.83')).toBe('0.83')
+  expect(formatPercentage('1.01', '200.00')).toBe('0.51')
+  expect(formatPercentage(undefined, '5.00')).toBe('0.00')
+  expect(formatPercentage('5.00', undefined)).toBeUndefined()
 })
 
 test('a sum whose amounts are all unknown is not shown as zero', () => {
-  expect(textOf({ decided: 2, unentered: 2 }, 'awarded')).toBe('—')
-  expect(textOf({ filed: 1 }, 'claimed')).toBe('—')
-  expect(textOf({ decided: 2, unentered: 1 }, 'awarded')).toBe('0.00')
+  expect(formatRecoveryFigure({ decided: 2, unentered: 2 }, 'awarded')).toBe('—')
+  expect(formatRecoveryFigure({ filed: 1 }, 'claimed')).toBe('—')
+  expect(formatRecoveryFigure({ decided: 2, unentered: 1 }, 'awarded')).toBe('0.00')
 })
 
 test('last month crosses the new year and knows leap days', () => {
-  expect(usualPeriods('2027-01-15')['上月']).toEqual({ from: '2026-12-01', to: '2026-12-31' })
-  expect(usualPeriods('2028-03-01')['上月'].to).toBe('2028-02-29')
+  expect(presetReportPeriods('2027-01-15')['上月']).toEqual({
+    from: '2026-12-01',
+    to: '2026-12-31',
+  })
+  expect(presetReportPeriods('2028-03-01')['上月'].to).toBe('2028-02-29')
 })

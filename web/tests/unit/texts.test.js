@@ -1,9 +1,9 @@
 // Differences between two versions of a text, and the facts that are marked in a paper.
 import { expect, test } from 'vitest'
-import { diff } from '../../src/bank/ui/diff'
+import { diffTexts } from '../../src/bank/ui/text-diff'
 import { splitCellIntoSegments } from '../../src/common/court-document'
 
-const shown = (before, after) => diff(before, after).map(({ kind, text }) => `${kind} ${text}`)
+const shown = (before, after) => diffTexts(before, after).map(({ kind, text }) => `${kind} ${text}`)
 
 test('a number changes as a whole', () =>
   expect(shown('欠1,200.50元', '欠1,300.50元')).toEqual([
@@ -24,7 +24,7 @@ test.each([
   ['𠮷田\n一', '吉田\n二'],
   [`头${'甲乙'.repeat(900)}尾`, `头${'乙丙'.repeat(900)}尾`],
 ])('the pieces give back both texts (%#)', (before, after) => {
-  const pieces = diff(before, after)
+  const pieces = diffTexts(before, after)
   const without = (kind) => pieces.map((piece) => (piece.kind === kind ? '' : piece.text)).join('')
   expect([without('in'), without('out')]).toEqual([before, after])
 })

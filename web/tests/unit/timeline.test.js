@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { timelineOf } from '../../src/bank/suit/timeline'
+import { buildTimeline } from '../../src/bank/suit/timeline'
 
 test('steps stand under their own days, newest first, and equal ones together', () => {
   const at = '2026-10-12T10:00:00+08:00'
-  const rows = timelineOf([
+  const rows = buildTimeline([
     { at: '2026-09-20', what: '还款' },
     { at, on: '2026-09-11', what: '送达被告' },
     { at, on: '2026-09-11', what: '送达被告' },

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import StatusBadge from '../../common/StatusBadge.vue'
-import type { Alarms } from './current-alarms'
+import type { AlarmOverview } from './current-alarms'
 
-/** The active and the standby machine, and the last takeover. */
-defineProps<{ pair: NonNullable<Alarms['pair']> }>()
+/** Shows the status of the active server and its standby, and the last failover. */
+defineProps<{ pair: NonNullable<AlarmOverview['pair']> }>()
 </script>
 
 <template>

@@ -3,36 +3,36 @@ import type { components } from '../../api/bank'
 import { CURRENT_CAPTIONS } from '../../common/client'
 import { isDatabaseOutageError } from '../../common/database-outage'
 import { session } from '../../common/session'
-import { menu } from '../menu'
+import { buildMenuForCurrentUser } from '../menu'
 
-export type Alarms = components['schemas']['Alarms']
+export type AlarmOverview = components['schemas']['Alarms']
 const EVERY_MS = 5000
 
 /** The latest alarms, shared by the menu and the alarms page. */
-export const alarms = shallowRef<Alarms>()
+export const alarms = shallowRef<AlarmOverview>()
 /**
  * The error of the last attempt to load the alarms, or ''. It is shown because an unreachable
  * server would otherwise look healthy.
  */
-export const silence = ref('')
+export const alarmLoadError = ref('')
 let latest = 0
 
-const causeOf = async (answer?: Response): Promise<string> => {
-  if (answer?.status === 401) return '登录已过期，请刷新页面重新登录'
-  const refusal: unknown = await answer?.json().catch(() => undefined)
+const describeAlarmLoadFailure = async (response?: Response): Promise<string> => {
+  if (response?.status === 401) return '登录已过期，请刷新页面重新登录'
+  const refusal: unknown = await response?.json().catch(() => undefined)
   return isDatabaseOutageError(refusal) ? '无法连接数据库，银行进程正在自动重连' : '银行进程无响应'
 }
 
 /** Reloads the alarms. The request does not extend the session. */
 export const fetchAlarms = async (): Promise<void> => {
-  const own = ++latest
+  const requestNumber = ++latest
   const asking = { headers: { ...CURRENT_CAPTIONS, 'X-Unattended': '1' } }
   const answer = await fetch('/api/alarms', asking).catch(() => undefined)
-  const told = answer?.ok ? ((await answer.json()) as Alarms) : undefined
-  const cause = told ? '' : await causeOf(answer)
-  if (own !== latest) return
-  if (told) alarms.value = told
-  silence.value = cause
+  const loaded = answer?.ok ? ((await answer.json()) as AlarmOverview) : undefined
+  const cause = loaded ? '' : await describeAlarmLoadFailure(answer)
+  if (requestNumber !== latest) return
+  if (loaded) alarms.value = loaded
+  alarmLoadError.value = cause
 }
 
 /** Polls the alarms while the calling component is mounted and `isWanted` returns true. */
@@ -43,10 +43,11 @@ export const pollAlarms = (isWanted: () => boolean): void => {
   onUnmounted(() => clearInterval(timer))
 }
 
-export const hasAlarmsEntry = (): boolean => menu().some((entry) => entry.key === 'alarms')
+export const hasAlarmsMenuEntry = (): boolean =>
+  buildMenuForCurrentUser().some((entry) => entry.key === 'alarms')
 
-/** The menu's count: the red and orange alarms that nobody has acknowledged. */
-export const useActionableAlarms = (): Ref<number | undefined> => {
-  pollAlarms(hasAlarmsEntry)
+/** Returns the number of red and orange alarms that nobody has acknowledged, for the menu. */
+export const useUnacknowledgedAlarmCount = (): Ref<number | undefined> => {
+  pollAlarms(hasAlarmsMenuEntry)
   return computed(() => alarms.value?.must)
 }

@@ -6,16 +6,16 @@ import { daysBetween, longDate } from '../../common/format'
 import { session } from '../../common/session'
 import ActionButtons from '../ui/ActionButtons.vue'
 import DeadlineBadge from '../ui/DeadlineBadge.vue'
-import { day } from '../ui/day'
-import { NEAR_DAYS, type Deadline, type RunAction } from './types'
+import { formatShortDate } from '../ui/short-date'
+import { NEAR_DAYS, type Deadline, type ActionHandler } from './types'
 
 /**
- * One deadline: the right, the date, the effect of missing it, and the actions that meet or renew
- * it.
+ * Shows one deadline: its kind, its date, the consequence of missing it, and the actions that meet
+ * or extend it.
  */
-const props = defineProps<{ row: Deadline; run?: RunAction; isMarked?: boolean }>()
+const props = defineProps<{ row: Deadline; run?: ActionHandler; isMarked?: boolean }>()
 
-const acts = computed(() => props.row.acts?.filter((act) => !act.is_past) ?? [])
+const acts = computed(() => props.row.acts?.filter((action) => !action.is_past) ?? [])
 const about = computed(() => {
   const { note, party, thing, suit_name } = props.row
   return [party, thing, note && `借据 ${note}`].filter(Boolean).join('，') || suit_name
@@ -66,7 +66,9 @@ const other = computed(() => {
       </p>
       <p v-if="row.motion" class="soon">{{ row.motion }}</p>
       <p v-if="row.waits_for_review" class="soon">已申请放弃办理，待复核；同意前照常提醒。</p>
-      <p v-if="row.rests_until" class="soft">已询问，{{ day(row.rests_until) }}再次询问。</p>
+      <p v-if="row.rests_until" class="soft">
+        已询问，{{ formatShortDate(row.rests_until) }}再次询问。
+      </p>
     </div>
     <ActionButtons v-if="run && acts.length" :acts="acts" quiet :run="run" />
   </li>

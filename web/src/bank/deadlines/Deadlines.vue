@@ -6,22 +6,28 @@ import { getDataOrThrow } from '../../common/client'
 import { daysBetween, longDate } from '../../common/format'
 import { useLoad } from '../../common/use-load'
 import { session } from '../../common/session'
-import { bank } from '../client'
+import { bank } from '../api-client'
 import ActionButtons from '../ui/ActionButtons.vue'
 import { sendAction } from '../ui/send-action'
-import type { Action } from '../ui/types'
-import DayRowLine from './DeadlineRow.vue'
-import EnteredLine from './EnteredEvent.vue'
-import NextCard from './NextStep.vue'
-import OtherSuits from './OtherSuits.vue'
-import { NEAR_DAYS, keyOfRow, type Deadline, type RunAction } from './types'
+import type { PageAction } from '../ui/types'
+import DeadlineRow from './DeadlineRow.vue'
+import ManualDeadlineEvent from './ManualDeadlineEvent.vue'
+import NextStepCard from './NextStepCard.vue'
+import OtherSuitsOfLoan from './OtherSuitsOfLoan.vue'
+import { NEAR_DAYS, deadlineKey, type Deadline, type ActionHandler } from './types'
 
 /**
- * A loan's deadlines and the events entered for them. `?right=CODE` highlights the rows with that
- * code. The next decision in `suit` is shown first, unless `hasCard` says that the parent page
- * already shows that decision. A change of `seen` triggers a reload.
+ * Lists a loan's deadlines and the manually entered events that affect them. The URL parameter
+ * `?right=CODE` highlights the deadlines with that code. A card with the suit's next step comes
+ * first, unless the parent already shows one (`hasCard`). A change of `reloadTrigger` reloads the
+ * list.
  */
-const props = defineProps<{ loan: string; suit?: string; hasCard?: boolean; seen?: unknown }>()
+const props = defineProps<{
+  loan: string
+  suit?: string
+  hasCard?: boolean
+  reloadTrigger?: unknown
+}>()
 const emit = defineEmits<{ changed: [] }>()
 const route = useRoute()
 const { data, error, reload } = useLoad(() =>
@@ -29,9 +35,9 @@ const { data, error, reload } = useLoad(() =>
     bank.GET('/api/suits/{id}/days', { params: { path: { id: props.suit || props.loan } } }),
   ),
 )
-watch(() => props.seen, reload)
+watch(() => props.reloadTrigger, reload)
 
-const isAsked = (row: Deadline) => row.code === route.query.right
+const isHighlightedByUrl = (row: Deadline) => row.code === route.query.right
 const WEEK_DAYS = 7
 const next = computed(() => (props.hasCard ? undefined : data.value?.next))
 const nextRow = computed(() => data.value?.rows[next.value?.row ?? -1])
@@ -39,27 +45,30 @@ const nextAsk = computed(() => data.value?.asks[next.value?.ask ?? -1])
 const asks = computed(() => data.value?.asks.filter((ask) => ask !== nextAsk.value) ?? [])
 
 /**
- * Whether the bank must act. A court's running period or the other side's period needs no action.
+ * Whether the bank must act on this deadline. It need not if the deadline is the opposing party's,
+ * or if it is the court's and has not passed yet.
  */
-const isOurs = (row: Deadline) =>
+const needsBankAction = (row: Deadline) =>
   row.who === 'bank' || (row.who === 'court' && row.state !== 'running')
 /**
- * Deadlines more than this many days ahead are folded. Below a next-step card the limit is one
- * week, so that the page's tabs still fit the first screen.
+ * Deadlines more than this many days ahead are collapsed. If the card with the case's next step is
+ * shown, the limit is one week, so that the page's tabs stay visible without scrolling.
  */
-const horizon = computed(() => (next.value ? WEEK_DAYS : NEAR_DAYS))
-const isFar = ({ state, last, level, motion, waits_for_review }: Deadline) => {
+const foldAfterDays = computed(() => (next.value ? WEEK_DAYS : NEAR_DAYS))
+const isDistantDeadline = ({ state, last, level, motion, waits_for_review }: Deadline) => {
   if (motion || waits_for_review) return false
   if (!last || (state === 'held' && !level)) return true
-  return daysBetween(session.value!.today, last) > horizon.value
+  return daysBetween(session.value!.today, last) > foldAfterDays.value
 }
 const rows = computed(() => data.value?.rows.filter((row) => row !== nextRow.value) ?? [])
 const near = computed(() =>
-  rows.value.filter((row) => isAsked(row) || (isOurs(row) && !isFar(row))),
+  rows.value.filter(
+    (row) => isHighlightedByUrl(row) || (needsBankAction(row) && !isDistantDeadline(row)),
+  ),
 )
 const folded = computed(() => rows.value.filter((row) => !near.value.includes(row)))
-const far = computed(() => folded.value.filter(isOurs))
-const theirs = computed(() => folded.value.filter((row) => !isOurs(row)))
+const far = computed(() => folded.value.filter(needsBankAction))
+const theirs = computed(() => folded.value.filter((row) => !needsBankAction(row)))
 const firstFar = computed(() => far.value.find((row) => row.state === 'running' && row.last))
 const entered = computed(() =>
   [...(data.value?.entered ?? [])].reverse().sort((a, b) => b.on.localeCompare(a.on)),
@@ -90,31 +99,33 @@ const isEntering = ref(false)
 const chosen = ref('')
 const act = computed(() => data.value?.acts.find(({ key }) => key === chosen.value))
 /**
- * Whether the user has pressed 其他 (other) to see all kinds of events. Until then, only the events
- * that fit the suit's stage are offered.
+ * Whether the user has asked to choose from all kinds of events. Otherwise only the events that fit
+ * the suit's stage are offered.
  */
-const hasOthers = ref(false)
+const showsAllEventKinds = ref(false)
 const offered = computed(() =>
-  data.value?.acts.filter(({ key }) => hasOthers.value || data.value!.possible?.includes(key)),
+  data.value?.acts.filter(
+    ({ key }) => showsAllEventKinds.value || data.value!.possible?.includes(key),
+  ),
 )
-watch(isEntering, () => (hasOthers.value = false))
+watch(isEntering, () => (showsAllEventKinds.value = false))
 const form = ref<InstanceType<typeof ActionButtons>>()
 watch(chosen, async () => {
   await nextTick()
-  if (act.value) await form.value?.start(act.value)
+  if (act.value) await form.value?.toggleFormOrRunAction(act.value)
 })
 
 /**
- * The last action's message. The list shows it, because the row and the form of a deadline
- * disappear once the deadline is met.
+ * The result message of the last action. It is shown above the list, because a deadline's row
+ * disappears once the deadline is met.
  */
-const said = ref('')
+const statusMessage = ref('')
 const hasEntered = ref(false)
-const run: RunAction = async (act: Action, values, files) => {
-  said.value = ''
-  const { says } = await sendAction(`/api/suits/${props.loan}/days`, act, values, files)
+const run: ActionHandler = async (action: PageAction, values, files) => {
+  statusMessage.value = ''
+  const { says } = await sendAction(`/api/suits/${props.loan}/days`, action, values, files)
   await reload()
-  said.value = says ?? ''
+  statusMessage.value = says ?? ''
   hasEntered.value = true
   isEntering.value = false
   chosen.value = ''
@@ -123,7 +134,7 @@ const run: RunAction = async (act: Action, values, files) => {
 </script>
 
 <template>
-  <NextCard
+  <NextStepCard
     v-if="next"
     class="no-print"
     :next="next"
@@ -141,9 +152,9 @@ const run: RunAction = async (act: Action, values, files) => {
       <h2>期限</h2>
       <p v-if="data && !data.rows.length" class="soft">暂无需跟踪的期限。</p>
       <p v-else-if="data && !near.length" class="soft">
-        本行 {{ horizon }} 天内无{{ nextRow ? '其他' : '' }}待办期限。
+        本行 {{ foldAfterDays }} 天内无{{ nextRow ? '其他' : '' }}待办期限。
       </p>
-      <p v-if="said" class="soft" role="status">{{ said }}</p>
+      <p v-if="statusMessage" class="soft" role="status">{{ statusMessage }}</p>
       <el-button
         v-if="data?.acts.length"
         class="push no-print"
@@ -163,7 +174,8 @@ const run: RunAction = async (act: Action, values, files) => {
             <el-option v-for="one in offered" :key="one.key" :value="one.key" :label="one.name" />
           </el-select>
           <label
-            ><input v-model="hasOthers" type="checkbox" /> 其他（含不属于当前阶段的事项）</label
+            ><input v-model="showsAllEventKinds" type="checkbox" />
+            其他（含不属于当前阶段的事项）</label
           >
         </div>
         <p v-if="!act" class="note">
@@ -175,18 +187,18 @@ const run: RunAction = async (act: Action, values, files) => {
         <p>{{ longDate(end.on) }}，{{ end.title }}。期限已重新计算，按较早的日期办理。</p>
         <slot v-if="maySueAgain" name="ended" />
       </div>
-      <OtherSuits class="part" :suits="data.suits" :own="suit" />
+      <OtherSuitsOfLoan class="part" :suits="data.suits" :current-suit="suit" />
       <div v-for="ask in asks" :key="ask.suit + ask.says" class="part ask">
         <p>{{ ask.says }}</p>
         <ActionButtons :acts="ask.acts" small :run="run" />
       </div>
       <ul>
-        <DayRowLine
+        <DeadlineRow
           v-for="row in near"
-          :key="keyOfRow(row)"
+          :key="deadlineKey(row)"
           :row="row"
           :run="run"
-          :is-marked="isAsked(row)"
+          :is-marked="isHighlightedByUrl(row)"
         />
       </ul>
       <div class="folds">
@@ -197,13 +209,13 @@ const run: RunAction = async (act: Action, values, files) => {
             >
           </summary>
           <ul>
-            <DayRowLine v-for="row in far" :key="keyOfRow(row)" :row="row" :run="run" />
+            <DeadlineRow v-for="row in far" :key="deadlineKey(row)" :row="row" :run="run" />
           </ul>
         </details>
         <details v-if="theirs.length">
           <summary>法院和对方的期限 {{ theirs.length }} 项</summary>
           <ul>
-            <DayRowLine v-for="row in theirs" :key="keyOfRow(row)" :row="row" :run="run" />
+            <DeadlineRow v-for="row in theirs" :key="deadlineKey(row)" :row="row" :run="run" />
           </ul>
         </details>
         <details
@@ -212,7 +224,7 @@ const run: RunAction = async (act: Action, values, files) => {
         >
           <summary>已登记事项 {{ entered.length }} 条</summary>
           <ul>
-            <EnteredLine
+            <ManualDeadlineEvent
               v-for="one in entered"
               :key="one.record"
               :entry="one"

@@ -3,9 +3,9 @@ import { computed } from 'vue'
 import EmptyState from '../../common/EmptyState.vue'
 import { getDataOrThrow } from '../../common/client'
 import { useLoad } from '../../common/use-load'
-import { bank } from '../client'
+import { bank } from '../api-client'
 import ActionButtons from '../ui/ActionButtons.vue'
-import { keyOfRow } from './types'
+import { deadlineKey } from './types'
 
 /** Lists the bank's deadlines after a suit has ended without a judgment, one sentence each. */
 const props = defineProps<{ reference: string }>()
@@ -19,7 +19,7 @@ const again = computed(() => [{ key: 'again', name: '重新起诉', to: `/suits/
 <template>
   <EmptyState v-if="error" kind="error" title="期限加载失败" :says="error" />
   <section v-else-if="data" aria-label="期限">
-    <p v-for="row in rows" :key="keyOfRow(row)" :class="{ urgent: row.level === 'red' }">
+    <p v-for="row in rows" :key="deadlineKey(row)" :class="{ urgent: row.level === 'red' }">
       {{ row.says }}
     </p>
     <p v-for="ask in data.asks" :key="ask.suit + ask.says" class="urgent">{{ ask.says }}</p>

@@ -1,35 +1,37 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
 import { getDataOrThrow } from '../../common/client'
-import { bank } from '../client'
-import type { EntryForm, UnmatchedRecord } from './correction-forms'
+import { bank } from '../api-client'
+import type { CorrectionForm, UnmatchedRecord } from './correction-forms'
 
 /** The dialog for adding a correction or an annotation to an unmatched record. */
-const emit = defineEmits<{ done: [said: string] }>()
+const emit = defineEmits<{ done: [message: string] }>()
 const dialog = ref<HTMLDialogElement>()
-const form = shallowRef<EntryForm>()
+const form = shallowRef<CorrectionForm>()
 const about = shallowRef<UnmatchedRecord>()
 const typed = ref<Record<string, string>>({})
 const error = ref('')
 const isBusy = ref(false)
 /** The idempotency key, new each time the dialog opens, so that a second click records nothing. */
-let key = ''
+let idempotencyKey = ''
 
-const open = (what: EntryForm, stray: UnmatchedRecord) => {
-  form.value = what
-  about.value = stray
+const openCorrectionDialog = (chosenForm: CorrectionForm, record: UnmatchedRecord) => {
+  form.value = chosenForm
+  about.value = record
   error.value = ''
-  typed.value = { value: stray.likely ?? '' }
-  key = Array.from(crypto.getRandomValues(new Uint32Array(3)), (n) => n.toString(36)).join('')
+  typed.value = { value: record.likely ?? '' }
+  idempotencyKey = Array.from(crypto.getRandomValues(new Uint32Array(3)), (n) =>
+    n.toString(36),
+  ).join('')
   dialog.value?.showModal()
 }
-defineExpose({ open })
+defineExpose({ open: openCorrectionDialog })
 
-const enter = async () => {
-  const what = form.value!
-  const fields = { ...what.fixed }
-  for (const { name } of what.fields) fields[name] = typed.value[name] ?? ''
-  const body = { key, kind: what.kind, fields, about: about.value!.id }
+const submitCorrection = async () => {
+  const chosenForm = form.value!
+  const fields = { ...chosenForm.fixedValues }
+  for (const { name } of chosenForm.fields) fields[name] = typed.value[name] ?? ''
+  const body = { key: idempotencyKey, kind: chosenForm.kind, fields, about: about.value!.id }
   isBusy.value = true
   try {
     const { id, notices } = await getDataOrThrow(bank.POST('/api/intake/records', { body }))
@@ -45,9 +47,9 @@ const enter = async () => {
 
 <template>
   <dialog ref="dialog" :aria-label="form?.title">
-    <form v-if="form" @submit.prevent="enter">
+    <form v-if="form" @submit.prevent="submitCorrection">
       <h2>{{ form.title }}</h2>
-      <p>{{ form.says }}登记后即上链，不可删除。</p>
+      <p>{{ form.explanation }}登记后即上链，不可删除。</p>
       <p v-if="about" class="soft">
         合同 {{ about.contract_no }} 的{{ about.kind }}，事件 {{ about.event_number }}
       </p>

@@ -7,57 +7,70 @@ import { joinFilterLabels, type ExportColumn } from '../../common/list-export'
 import ListExportButtons from '../../common/ListExportButtons.vue'
 import { useLoad } from '../../common/use-load'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { bank } from '../client'
-import { count, unrecordedCount, partsOf, type BatchDetail } from './labels'
+import { bank } from '../api-client'
+import {
+  formatCount,
+  unrecordedRowCount,
+  splitIntoProblemAndFix,
+  type ImportBatchDetail,
+} from './labels'
 
 /**
  * Shows the rejected rows as they are in the file, each with all its validation errors. With
  * `noticed`, shows instead the rows that were recorded with a warning.
  */
-const props = defineProps<{ batch: BatchDetail; noticed?: boolean }>()
+const props = defineProps<{ batch: ImportBatchDetail; noticed?: boolean }>()
 const id = props.noticed ? 'noticed' : 'refused'
-const kept = computed(() => (props.noticed ? props.batch.noticed : props.batch.kept) ?? 0)
-/** A file with more columns than this at first shows only its first three and those with errors. */
-const FEW = 8
+const storedRowCount = computed(() => (props.noticed ? props.batch.noticed : props.batch.kept) ?? 0)
+/**
+ * If a file has more columns than this, only the first three and those with errors are shown at
+ * first.
+ */
+const MAX_COLUMNS_SHOWN = 8
 
-const ask = (from: number) => {
-  const params = { path: { id: props.batch.id }, query: { from } }
+const fetchRowsFromOffset = (offset: number) => {
+  const params = { path: { id: props.batch.id }, query: { from: offset } }
   return props.noticed
     ? getDataOrThrow(bank.GET('/api/intake/batches/{id}/noticed', { params }))
     : getDataOrThrow(bank.GET('/api/intake/batches/{id}/rows', { params }))
 }
-const { data, error, reload } = useLoad(() => ask(0))
+const { data, error, reload } = useLoad(() => fetchRowsFromOffset(0))
 const further = shallowRef<NonNullable<typeof data.value>['rows']>([])
 const rows = computed(() => [...(data.value?.rows ?? []), ...further.value])
-const showMore = async () => {
-  further.value = [...further.value, ...(await ask(rows.value.length)).rows]
+const loadMoreRows = async () => {
+  further.value = [...further.value, ...(await fetchRowsFromOffset(rows.value.length)).rows]
 }
 
 const wantsAll = ref(false)
 const columns = computed(() => {
   const all = (data.value?.columns ?? []).map((name, at) => ({ name, at }))
-  if (wantsAll.value || all.length <= FEW) return all
+  if (wantsAll.value || all.length <= MAX_COLUMNS_SHOWN) return all
   const wrong = new Set(rows.value.flatMap((r) => r.defects.map((d) => d.cell)))
   return all.filter(({ at }) => at < 3 || wrong.has(at))
 })
 const hidden = computed(() => (data.value?.columns.length ?? 0) - columns.value.length)
 /** Whether a column holds amounts, which are right-aligned. */
-const isAmount = (at: number) => rows.value.some((r) => /^-?[\d,]+\.\d+$/.test(r.cells[at] ?? ''))
-const rest = computed(() => kept.value - rows.value.length)
+const isAmountColumn = (columnIndex: number) =>
+  rows.value.some((r) => /^-?[\d,]+\.\d+$/.test(r.cells[columnIndex] ?? ''))
+const rest = computed(() => storedRowCount.value - rows.value.length)
 
-type RowError = { line: number; column?: string | null; what: string; fix: string }
+type RowError = { line: number; column?: string | null; problem: string; fix: string }
 const FINDING_COLUMNS: ExportColumn<RowError>[] = [
   ['行', (one) => one.line, 'number'],
   ['列', (one) => one.column],
-  ['问题', (one) => one.what],
+  ['问题', (one) => one.problem],
   ['处理办法', (one) => one.fix],
 ]
 const fetchRowErrors = async (): Promise<RowError[]> => {
   const all: typeof rows.value = []
-  for (let page = await ask(0); page.rows.length; page = await ask(all.length))
+  for (
+    let page = await fetchRowsFromOffset(0);
+    page.rows.length;
+    page = await fetchRowsFromOffset(all.length)
+  )
     all.push(...page.rows)
   return all.flatMap(({ line, defects }) =>
-    defects.map((d) => ({ line, column: d.column, ...partsOf(d) })),
+    defects.map((d) => ({ line, column: d.column, ...splitIntoProblemAndFix(d) })),
   )
 }
 </script>
@@ -83,7 +96,7 @@ const fetchRowErrors = async (): Promise<RowError[]> => {
         <thead>
           <tr>
             <th class="right">行</th>
-            <th v-for="c in columns" :key="c.at" :class="{ right: isAmount(c.at) }">
+            <th v-for="c in columns" :key="c.at" :class="{ right: isAmountColumn(c.at) }">
               {{ c.name }}
             </th>
           </tr>
@@ -97,7 +110,7 @@ const fetchRowErrors = async (): Promise<RowError[]> => {
             <td
               v-for="c in r.cells.length > 0 ? columns : []"
               :key="c.at"
-              :class="{ right: isAmount(c.at), long: (r.cells[c.at] ?? '').length > 24 }"
+              :class="{ right: isAmountColumn(c.at), long: (r.cells[c.at] ?? '').length > 24 }"
             >
               <span :class="{ wrong: r.defects.some((d) => d.cell === c.at) }">{{
                 r.cells[c.at] || (r.defects.some((d) => d.cell === c.at) ? '空' : '')
@@ -109,8 +122,9 @@ const fetchRowErrors = async (): Promise<RowError[]> => {
             <td :colspan="columns.length">
               <div>
                 <StatusBadge :tone="noticed ? 'warn' : 'bad'" plain
-                  >{{ d.column ? `${d.column}：` : '' }}{{ partsOf(d).what }}</StatusBadge
-                ><span class="fix">{{ partsOf(d).fix }}</span>
+                  >{{ d.column ? `${d.column}：` : ''
+                  }}{{ splitIntoProblemAndFix(d).problem }}</StatusBadge
+                ><span class="fix">{{ splitIntoProblemAndFix(d).fix }}</span>
               </div>
             </td>
           </tr>
@@ -118,11 +132,11 @@ const fetchRowErrors = async (): Promise<RowError[]> => {
       </table>
     </div>
     <p class="foot note">
-      <el-button v-if="rest > 0" link type="primary" @click="showMore">
-        再显示 {{ count(Math.min(rest, 200)) }} 行
+      <el-button v-if="rest > 0" link type="primary" @click="loadMoreRows">
+        再显示 {{ formatCount(Math.min(rest, 200)) }} 行
       </el-button>
-      <template v-if="!noticed && kept < unrecordedCount(batch)">
-        仅保留前 {{ count(kept) }} 行，其余请在原文件中修改。
+      <template v-if="!noticed && storedRowCount < unrecordedRowCount(batch)">
+        仅保留前 {{ formatCount(storedRowCount) }} 行，其余请在原文件中修改。
       </template>
       <template v-if="batch.kept_until">
         这些行加密保存，{{ longDate(batch.kept_until) }}删除。
@@ -136,7 +150,7 @@ const fetchRowErrors = async (): Promise<RowError[]> => {
       :filter="
         joinFilterLabels(
           batch.name,
-          !noticed && kept < unrecordedCount(batch) && `仅保留前 ${kept} 行`,
+          !noticed && storedRowCount < unrecordedRowCount(batch) && `仅保留前 ${storedRowCount} 行`,
         )
       "
       class="in-panel"

@@ -6,30 +6,36 @@ import type { ExportColumn } from '../../common/list-export'
 import ListExportButtons from '../../common/ListExportButtons.vue'
 import { useLoad } from '../../common/use-load'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { bank } from '../client'
-import { mendForm, noteForm, type EntryForm, type UnmatchedRecord } from './correction-forms'
+import { bank } from '../api-client'
+import {
+  loanNoteCorrectionForm,
+  annotationForm,
+  type CorrectionForm,
+  type UnmatchedRecord,
+} from './correction-forms'
 import CorrectionDialog from './CorrectionDialog.vue'
-import { count, formatTime } from './labels'
+import { formatCount, formatMonthDayTime } from './labels'
 
 /**
- * Lists the records that match no contract or drawdown: all within the user's access scope, or
- * those of one batch file. Records received since last night may still find a match, so they are
- * shown only on request.
+ * This component lists the records that match no contract or drawdown. It shows those of one batch
+ * file if `batch` is given, and otherwise all that the user may see. Records received since last
+ * night may still find a match, so they are shown only on request.
  */
 const props = defineProps<{ batch?: number }>()
-const ask = (after?: number) =>
+const fetchUnmatchedRecordsPage = (cursor?: number) =>
   getDataOrThrow(
-    bank.GET('/api/intake/strays', { params: { query: { after, batch: props.batch } } }),
+    bank.GET('/api/intake/strays', { params: { query: { after: cursor, batch: props.batch } } }),
   )
-const { data, error, reload } = useLoad(ask)
+const { data, error, reload } = useLoad(fetchUnmatchedRecordsPage)
 const further = shallowRef<NonNullable<typeof data.value>[]>([])
 const pages = computed(() => (data.value ? [data.value, ...further.value] : []))
 const next = computed(() => pages.value.at(-1)?.next ?? undefined)
-const showMore = async () => (further.value = [...further.value, await ask(next.value)])
+const loadNextPage = async () =>
+  (further.value = [...further.value, await fetchUnmatchedRecordsPage(next.value)])
 
-const mended = ref<string[]>([])
+const resolvedIds = ref<string[]>([])
 const all = computed(() =>
-  pages.value.flatMap((p) => p.strays).filter((s) => !mended.value.includes(s.id)),
+  pages.value.flatMap((p) => p.strays).filter((s) => !resolvedIds.value.includes(s.id)),
 )
 const due = computed(() => all.value.filter((s) => s.is_due))
 const wantsAll = ref(false)
@@ -37,15 +43,15 @@ const rows = computed(() => (wantsAll.value ? all.value : due.value))
 const waiting = computed(() => all.value.length - due.value.length)
 
 const entry = ref<InstanceType<typeof CorrectionDialog>>()
-const said = ref('')
-let inHand = ''
-const correct = (form: EntryForm, stray: UnmatchedRecord) => {
-  inHand = stray.id
-  entry.value?.open(form, stray)
+const statusMessage = ref('')
+let editedRecordId = ''
+const openCorrectionForm = (form: CorrectionForm, record: UnmatchedRecord) => {
+  editedRecordId = record.id
+  entry.value?.open(form, record)
 }
-const showDone = (words: string) => {
-  said.value = words
-  mended.value.push(inHand)
+const onRecordResolved = (message: string) => {
+  statusMessage.value = message
+  resolvedIds.value.push(editedRecordId)
 }
 
 const COLUMNS: ExportColumn<UnmatchedRecord>[] = [
@@ -62,15 +68,15 @@ const COLUMNS: ExportColumn<UnmatchedRecord>[] = [
  * Fetches all pages of unmatched records. A page may be empty although more follow, because the
  * server leaves out other sub-branches' records.
  */
-const fetchAll = async () => {
-  const strays: UnmatchedRecord[] = []
+const fetchAllUnmatchedRecords = async () => {
+  const records: UnmatchedRecord[] = []
   let after: number | undefined
   do {
-    const page = await ask(after)
-    strays.push(...page.strays)
+    const page = await fetchUnmatchedRecordsPage(after)
+    records.push(...page.strays)
     after = page.next ?? undefined
   } while (after)
-  return strays.filter((s) => wantsAll.value || s.is_due)
+  return records.filter((s) => wantsAll.value || s.is_due)
 }
 </script>
 
@@ -78,18 +84,22 @@ const fetchAll = async () => {
   <EmptyState v-if="error" kind="partial" title="未匹配记录加载失败" :says="error">
     <el-button @click="reload">重试</el-button>
   </EmptyState>
-  <section v-else-if="all.length > 0 || next || said" class="panel" aria-labelledby="strays">
+  <section
+    v-else-if="all.length > 0 || next || statusMessage"
+    class="panel"
+    aria-labelledby="strays"
+  >
     <div class="cap">
       <h2 id="strays">
-        {{ due.length > 0 ? `${count(due.length)} 条记录未匹配到贷款` : '未匹配记录' }}
+        {{ due.length > 0 ? `${formatCount(due.length)} 条记录未匹配到贷款` : '未匹配记录' }}
       </h2>
       <p v-if="waiting > 0" class="soft">
-        {{ count(waiting) }} 条新记录暂未匹配到合同或放款，待夜间文件到齐后再核对。
+        {{ formatCount(waiting) }} 条新记录暂未匹配到合同或放款，待夜间文件到齐后再核对。
         <el-button link type="primary" @click="wantsAll = !wantsAll">
           {{ wantsAll ? '收起' : '立即查看' }}
         </el-button>
       </p>
-      <p v-if="said" role="status">{{ said }}</p>
+      <p v-if="statusMessage" role="status">{{ statusMessage }}</p>
     </div>
     <ul v-if="rows.length > 0">
       <li v-for="s in rows" :key="s.id">
@@ -108,29 +118,31 @@ const fetchAll = async () => {
           </p>
           <p class="soft">{{ s.remedy }}</p>
           <p class="soft">
-            {{ formatTime(s.received_at) }} 来自
+            {{ formatMonthDayTime(s.received_at) }} 来自
             <span translate="no">{{ s.source }} {{ s.file }}</span
             >，事件 <span translate="no">{{ s.event_number }}</span>
           </p>
         </div>
         <div class="no-print">
-          <el-button v-if="s.note_no" @click="correct(mendForm, s)">更正借据编号</el-button>
-          <el-button @click="correct(noteForm, s)">添加附注</el-button>
+          <el-button v-if="s.note_no" @click="openCorrectionForm(loanNoteCorrectionForm, s)"
+            >更正借据编号</el-button
+          >
+          <el-button @click="openCorrectionForm(annotationForm, s)">添加附注</el-button>
         </div>
       </li>
     </ul>
     <p v-if="next" class="foot">
-      <el-button link type="primary" @click="showMore">查看更多</el-button>
+      <el-button link type="primary" @click="loadNextPage">查看更多</el-button>
     </p>
     <ListExportButtons
       v-if="rows.length"
       name="未匹配记录"
-      :rows="fetchAll"
+      :rows="fetchAllUnmatchedRecords"
       :columns="COLUMNS"
       class="in-panel"
       small
     />
-    <CorrectionDialog ref="entry" @done="showDone" />
+    <CorrectionDialog ref="entry" @done="onRecordResolved" />
   </section>
 </template>
 

@@ -5,65 +5,65 @@ import EmptyState from '../../common/EmptyState.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { getDataOrThrow } from '../../common/client'
 import { useLoad } from '../../common/use-load'
-import { bank } from '../client'
+import { bank } from '../api-client'
 import ActionButtons from '../ui/ActionButtons.vue'
 import DeadlineBadge from '../ui/DeadlineBadge.vue'
 import EventHistory from '../ui/EventHistory.vue'
-import { day } from '../ui/day'
+import { formatShortDate } from '../ui/short-date'
 import { sendAction } from '../ui/send-action'
 import PaymentsAndAssets from './PaymentsAndAssets.vue'
 import PaperPages from './PaperPages.vue'
-import Sums from './Sums.vue'
-import type { RunAction, Stage } from './types'
+import JudgmentAmounts from './JudgmentAmounts.vue'
+import type { ActionHandler, JudgmentStage } from './types'
 
 /**
- * The stages from judgment to collection, newest first. It is empty until the suit is decided. The
- * server supplies every amount. A change of `seen` triggers a reload.
+ * Shows a decided suit's stages from judgment to debt collection, newest first, and nothing before
+ * the decision. The server calculates every amount. A change of `reloadTrigger` reloads the stages.
  */
-const props = defineProps<{ reference: string; seen?: unknown }>()
+const props = defineProps<{ reference: string; reloadTrigger?: unknown }>()
 const emit = defineEmits<{ changed: [] }>()
-defineSlots<{ stage?: (scope: { stage: Stage['key'] }) => unknown }>()
+defineSlots<{ stage?: (scope: { stage: JudgmentStage['key'] }) => unknown }>()
 const { data, error, reload } = useLoad(() =>
   getDataOrThrow(bank.GET('/api/suits/{id}/judged', { params: { path: { id: props.reference } } })),
 )
-watch(() => [props.reference, props.seen], reload)
+watch(() => [props.reference, props.reloadTrigger], reload)
 const scans = computed(() => `/api/suits/${props.reference}/evidence`)
-/** The keys of the stages shown here, or undefined while they are loading. */
-const told = computed(() => (error.value ? [] : data.value?.stages.map(({ key }) => key)))
-defineExpose({ told })
+/** The keys of the stages that this component shows, or undefined while they are loading. */
+const stageKeys = computed(() => (error.value ? [] : data.value?.stages.map(({ key }) => key)))
+defineExpose({ stageKeys })
 
 /**
- * `?enter=STAGE` opens that stage's first form. This waits for one animation frame, because a
- * navigation first scrolls the page to the top.
+ * The URL parameter `?enter=STAGE` opens that stage's first form. The form opens one animation
+ * frame later, because a navigation first scrolls the page to the top.
  */
 const route = useRoute()
 const forms = new Map<string, unknown>()
-const asked = computed(() =>
+const requestedStage = computed(() =>
   data.value?.stages.find((stage) => stage.key === route.query.enter && stage.is_due),
 )
 watch(
-  () => asked.value?.key,
+  () => requestedStage.value?.key,
   (key) => {
-    const act = asked.value?.acts[0]
+    const act = requestedStage.value?.acts[0]
     const form = forms.get(String(key)) as InstanceType<typeof ActionButtons> | undefined
-    if (act) requestAnimationFrame(() => void form?.show(act))
+    if (act) requestAnimationFrame(() => void form?.ensureActionFormOpen(act))
   },
   { flush: 'post' },
 )
 
 /**
- * The last action's message, with the stage under which it is shown. The button cannot show the
- * message, because an action may remove its own button.
+ * The result message of the last action, and the stage under which to show it. The message is not
+ * shown beside the button, because an action may remove its own button.
  */
-const said = ref<{ stage: string; words?: string }>()
+const statusMessage = ref<{ stage: string; words?: string }>()
 const runIn =
-  (stage: Stage): RunAction =>
-  async (act, values, files) => {
-    said.value = undefined
-    const url = `/api/suits/${props.reference}/${act.key === 'waive' ? 'days' : 'judged'}`
-    const { says } = await sendAction(url, act, values, files)
+  (stage: JudgmentStage): ActionHandler =>
+  async (action, values, files) => {
+    statusMessage.value = undefined
+    const url = `/api/suits/${props.reference}/${action.key === 'waive' ? 'days' : 'judged'}`
+    const { says } = await sendAction(url, action, values, files)
     await reload()
-    said.value = { stage: stage.key, words: says }
+    statusMessage.value = { stage: stage.key, words: says }
     emit('changed')
   }
 </script>
@@ -84,7 +84,7 @@ const runIn =
       <div class="what">
         <p class="state">
           <StatusBadge :tone="stage.tone">{{ stage.state }}</StatusBadge>
-          <b v-if="stage.on" class="num">{{ day(stage.on) }}</b>
+          <b v-if="stage.on" class="num">{{ formatShortDate(stage.on) }}</b>
           <DeadlineBadge v-if="stage.until" :on="stage.until" long />
           <a v-if="stage.scan" :href="`${scans}/${stage.scan}`" target="_blank" rel="noopener"
             >扫描件</a
@@ -92,7 +92,7 @@ const runIn =
           <a v-if="stage.paper" :href="stage.paper">下载文书</a>
         </p>
         <p v-for="words in stage.says" :key="words" class="soft">{{ words }}</p>
-        <Sums :stage="stage" />
+        <JudgmentAmounts :stage="stage" />
         <dl v-if="stage.facts.length" class="pairs">
           <template v-for="(fact, i) in stage.facts" :key="i">
             <dt>{{ fact.name }}</dt>
@@ -107,7 +107,9 @@ const runIn =
           small
           :run="runIn(stage)"
         />
-        <p v-if="said?.stage === stage.key" class="soft" role="status">{{ said.words }}</p>
+        <p v-if="statusMessage?.stage === stage.key" class="soft" role="status">
+          {{ statusMessage.words }}
+        </p>
         <details v-if="stage.story?.length">
           <summary>登记记录</summary>
           <EventHistory :events="stage.story" />

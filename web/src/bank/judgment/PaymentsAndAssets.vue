@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { formatYuan } from '../../common/format'
 import ActionButtons from '../ui/ActionButtons.vue'
-import { day } from '../ui/day'
-import type { RunAction, Stage } from './types'
+import { formatShortDate } from '../ui/short-date'
+import type { ActionHandler, JudgmentStage } from './types'
 
 /** Lists received payments or known assets, one on each line, with the action that revokes it. */
-defineProps<{ items: Stage['items']; scans: string; run: RunAction }>()
+defineProps<{ items: JudgmentStage['items']; scans: string; run: ActionHandler }>()
 </script>
 
 <template>
@@ -15,7 +15,9 @@ defineProps<{ items: Stage['items']; scans: string; run: RunAction }>()
       :key="`${item.key}${item.is_counted_above}`"
       :class="{ same: item.is_counted_above }"
     >
-      <time v-if="item.on" class="num soft" :datetime="item.on">{{ day(item.on) }}</time>
+      <time v-if="item.on" class="num soft" :datetime="item.on">{{
+        formatShortDate(item.on)
+      }}</time>
       <b v-if="item.amount" class="num">{{ formatYuan(item.amount) }} 元</b>
       <span class="words">{{ item.says }}</span>
       <a v-if="item.scan" :href="`${scans}/${item.scan}`" target="_blank" rel="noopener">扫描件</a>

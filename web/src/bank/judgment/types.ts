@@ -1,5 +1,9 @@
 import type { components } from '../../api/bank'
-import type { Action, Files, Values } from '../ui/types'
+import type { PageAction, FilesByField, Values } from '../ui/types'
 
-export type Stage = components['schemas']['JudgedStage']
-export type RunAction = (act: Action, values: Values, files: Files) => Promise<void>
+export type JudgmentStage = components['schemas']['JudgedStage']
+export type ActionHandler = (
+  action: PageAction,
+  values: Values,
+  files: FilesByField,
+) => Promise<void>

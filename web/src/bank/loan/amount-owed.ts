@@ -6,12 +6,15 @@ export type AmountOwed = components['schemas']['Owed']
 type Loan = components['schemas']['AnyLoan']
 
 /** The debt for a table cell: the amount, or a short reason why there is none. */
-export const owedCell = (owed: AmountOwed): string => {
+export const formatAmountOwed = (owed: AmountOwed): string => {
   if (owed.total) return formatYuan(owed.total)
   return owed.is_sold ? '已转让' : '待核定'
 }
 
-/** Whether the principal in the bank's books still says what the borrower has to repay. */
+/**
+ * Whether the debt is still governed by the loan contract, and not by a judgment or a sale. Only
+ * then is the principal in the bank's books what the borrower must repay.
+ */
 export const isOwedUnderContract = ({ owed }: Loan): boolean =>
   !owed || (owed.basis === 'contract' && !owed.is_sold)
 
@@ -19,11 +22,11 @@ export const isOwedUnderContract = ({ owed }: Loan): boolean =>
  * Returns the label 按裁判 (as decided) for a debt that follows a judgment or a court-mediated
  * settlement, because such a debt may include parts not yet due.
  */
-export const debtBasisLabel = ({ owed }: Loan): string =>
+export const judgmentDebtLabel = ({ owed }: Loan): string =>
   owed?.total && owed.basis !== 'contract' ? '按裁判' : ''
 
 /** The loan's status badge. A sale, a judgment or a write-off overrides the days overdue. */
-export const loanState = (loan: Loan): { word: string; tone: Tone } => {
+export const loanStatusBadge = (loan: Loan): { word: string; tone: Tone } => {
   if (loan.owed?.is_sold) return { word: '已转让', tone: 'wait' }
   if (!isOwedUnderContract(loan) && loan.owed?.total === '0.00')
     return { word: '已无欠款', tone: 'wait' }
@@ -33,8 +36,11 @@ export const loanState = (loan: Loan): { word: string; tone: Tone } => {
   return { word: loan.state, tone: loan.tone }
 }
 
-/** The principal for a table cell: the booked amount, or after a judgment the unpaid part. */
-export const principalOf = (loan: Loan): string => {
+/**
+ * Formats the outstanding principal: the amount in the bank's books, or after a judgment the unpaid
+ * part of the awarded principal.
+ */
+export const formatOutstandingPrincipal = (loan: Loan): string => {
   const principal = isOwedUnderContract(loan) ? loan.left : loan.owed?.principal
   return principal ? formatYuan(principal) : ''
 }

@@ -4,33 +4,38 @@ import StatusBadge from '../../common/StatusBadge.vue'
 import { formatYuan } from '../../common/format'
 import ActionButtons from '../ui/ActionButtons.vue'
 import EventHistory from '../ui/EventHistory.vue'
-import { day } from '../ui/day'
-import type { Action, Files, Values } from '../ui/types'
+import { formatShortDate } from '../ui/short-date'
+import type { PageAction, FilesByField, Values } from '../ui/types'
 import SealBadge from '../seals/SealBadge.vue'
-import MotionEffects from './MotionEffects.vue'
+import MotionFiguresAndWarnings from './MotionFiguresAndWarnings.vue'
 import {
   TONES,
   performMotionAction,
-  isDecided,
-  isAwaitingAction,
-  paperUrl,
-  reviewPageOf,
+  hasPendingMotionDecision,
+  canActOnUnsubmittedMotion,
+  motionDocumentUrl,
+  motionReviewPath,
   type Motion,
 } from './motions'
 
 /**
- * One motion: its state, its documents and the user's actions. `named` selects the short form that
- * names its suit, for lists that span several suits.
+ * Shows one motion with its status, documents and actions. `showsSuit` selects a short layout with
+ * a link to the suit, for lists that span several suits.
  */
-const props = defineProps<{ motion: Motion; named?: boolean }>()
+const props = defineProps<{ motion: Motion; showsSuit?: boolean }>()
 defineEmits<{ done: [] }>()
 
-const run = (act: Action, values: Values, files: Files) =>
-  performMotionAction(props.motion, act, values, files)
-/** The approval button becomes a link to the review page, which shows the documents. */
+const runMotionAction = (action: PageAction, values: Values, files: FilesByField) =>
+  performMotionAction(props.motion, action, values, files)
+/**
+ * The motion's actions. "Approve" is turned into a link to the review page, where the reviewer sees
+ * the documents first.
+ */
 const acts = computed(() =>
-  props.motion.acts.map((act) =>
-    act.key === 'approve' ? { ...act, name: '前往复核', to: reviewPageOf(props.motion) } : act,
+  props.motion.acts.map((action) =>
+    action.key === 'approve'
+      ? { ...action, name: '前往复核', to: motionReviewPath(props.motion) }
+      : action,
   ),
 )
 const fromCourt = computed(() => {
@@ -55,13 +60,15 @@ const fromCourt = computed(() => {
   <article :id="motion.reference" :aria-label="motion.title">
     <header>
       <h3>
-        <template v-if="named"
+        <template v-if="showsSuit"
           ><RouterLink :to="`/suits/${motion.suit}?view=course`">{{ motion.borrower }}</RouterLink
           >&ensp;</template
         >{{ motion.title }}
       </h3>
       <StatusBadge :tone="TONES[motion.state]">{{ motion.label }}</StatusBadge>
-      <span v-if="motion.handed_in_on" class="note">{{ day(motion.handed_in_on) }}收件</span>
+      <span v-if="motion.handed_in_on" class="note"
+        >{{ formatShortDate(motion.handed_in_on) }}收件</span
+      >
       <span class="note push">{{ motion.reference }}</span>
     </header>
     <p>{{ motion.says }}</p>
@@ -76,27 +83,35 @@ const fromCourt = computed(() => {
     <p v-if="motion.is_for_counter" class="soft">
       本申请不支持在线提交：批准后请打印盖章，提交至法院窗口，再登记收件凭证。
     </p>
-    <MotionEffects v-if="isAwaitingAction(motion) && !named" :motion="motion" />
+    <MotionFiguresAndWarnings
+      v-if="canActOnUnsubmittedMotion(motion) && !showsSuit"
+      :motion="motion"
+    />
     <p v-else-if="motion.outdated" class="urgent">{{ motion.outdated }}</p>
     <ul class="papers">
       <li v-for="(paper, i) in motion.papers" :key="paper.name">
-        <a :href="paperUrl(motion, i)" target="_blank" rel="noopener"
+        <a :href="motionDocumentUrl(motion, i)" target="_blank" rel="noopener"
           >{{ paper.title }}<span class="sr">（新窗口）</span></a
         >
         <SealBadge :paper="paper" />
         <a
-          v-if="paper.state === 'sealed' && isAwaitingAction(motion)"
-          :href="paperUrl(motion, i, 'plain')"
+          v-if="paper.state === 'sealed' && canActOnUnsubmittedMotion(motion)"
+          :href="motionDocumentUrl(motion, i, 'plain')"
           target="_blank"
           rel="noopener"
           >重新打印<span class="sr">{{ paper.title }}（新窗口）</span></a
         >
         <template v-if="paper.doubt?.has_scan">
           <StatusBadge tone="warn" plain class="doubt">{{ paper.doubt.says }}</StatusBadge>
-          <a :href="paperUrl(motion, i, 'scan')" target="_blank" rel="noopener"
+          <a :href="motionDocumentUrl(motion, i, 'scan')" target="_blank" rel="noopener"
             >查看扫描件<span class="sr">：{{ paper.title }}（新窗口）</span></a
           >
-          <ActionButtons quiet :acts="paper.doubt.acts" :run="run" @done="$emit('done')" />
+          <ActionButtons
+            quiet
+            :acts="paper.doubt.acts"
+            :run="runMotionAction"
+            @done="$emit('done')"
+          />
         </template>
       </li>
       <li v-for="paper in fromCourt" :key="paper.url">
@@ -105,8 +120,14 @@ const fromCourt = computed(() => {
         >
       </li>
     </ul>
-    <ActionButtons v-if="!isDecided(motion)" small :acts="acts" :run="run" @done="$emit('done')" />
-    <details v-if="!named" class="no-print">
+    <ActionButtons
+      v-if="!hasPendingMotionDecision(motion)"
+      small
+      :acts="acts"
+      :run="runMotionAction"
+      @done="$emit('done')"
+    />
+    <details v-if="!showsSuit" class="no-print">
       <summary class="note">流程记录</summary>
       <EventHistory :events="motion.story" />
     </details>

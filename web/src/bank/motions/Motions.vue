@@ -5,19 +5,19 @@ import EmptyState from '../../common/EmptyState.vue'
 import { sendAttemptCount } from '../../common/pending-actions'
 import { getDataOrThrow } from '../../common/client'
 import { useLoad } from '../../common/use-load'
-import { bank } from '../client'
+import { bank } from '../api-client'
 import ActionButtons from '../ui/ActionButtons.vue'
 import { sendAction } from '../ui/send-action'
-import type { Action, Values } from '../ui/types'
-import ScanBatches from '../seals/ScanBatches.vue'
+import type { PageAction, Values } from '../ui/types'
+import ScanUploadProgress from '../seals/ScanUploadProgress.vue'
 import MotionCard from './MotionCard.vue'
 import { FOLLOW_S } from './motions'
 
 /**
- * The bank's motions in this suit, and the forms for new ones. `?motion=KIND` opens a form. A
- * change of `seen` triggers a reload.
+ * Lists the bank's motions in this suit, with the forms for drafting new ones. The URL parameter
+ * `?motion=KIND` opens a form. A change of `reloadTrigger` reloads the list.
  */
-const props = defineProps<{ reference: string; loan: string; seen?: unknown }>()
+const props = defineProps<{ reference: string; loan: string; reloadTrigger?: unknown }>()
 const emit = defineEmits<{ changed: [] }>()
 const route = useRoute()
 const router = useRouter()
@@ -37,7 +37,7 @@ startPolling(
     !!data.value?.piles.some((pile) => !pile.is_done),
 )
 startPolling(COURT_S)
-watch([() => props.reference, () => props.seen, sendAttemptCount], reload)
+watch([() => props.reference, () => props.reloadTrigger, sendAttemptCount], reload)
 const states = computed(() => data.value && motions.value.map((m) => m.state + m.version).join())
 watch(states, (_, before) => before !== undefined && emit('changed'))
 
@@ -48,26 +48,32 @@ const forms = ref<InstanceType<typeof ActionButtons>>()
 const acts = computed(() => offers.value.flatMap((offer) => offer.act ?? []))
 const kind = ref('')
 const wanted = computed(() => offers.value.find((offer) => offer.kind === kind.value))
-/** Counts the followed `?motion=` links, so that each one starts with all forms closed. */
-const links = ref(0)
+/**
+ * Increases each time the user follows a link that opens a motion form. It is the Vue key of the
+ * forms, so they are all reset first.
+ */
+const formResetKey = ref(0)
 
-const draft = async (act: Action, values: Values) => {
-  const { says } = await sendAction(`/api/suits/${props.reference}/motions`, act, values)
+const draftMotion = async (action: PageAction, values: Values) => {
+  const { says } = await sendAction(`/api/suits/${props.reference}/motions`, action, values)
   await reload()
   return says
 }
-/** Opens the form in `?motion=` and removes the parameter, so that the same link works again. */
-const openWanted = async () => {
+/**
+ * Opens the form for the kind of motion that the URL names in `?motion=`. It then removes that
+ * parameter, so that the same link works again.
+ */
+const openMotionFormFromUrl = async () => {
   const { motion, ...query } = route.query
   if (!data.value || typeof motion !== 'string') return
   await router.replace({ query: { ...query, view: 'course' } })
   kind.value = motion
-  links.value++
+  formResetKey.value++
   await nextTick()
-  if (wanted.value?.act) await forms.value?.start(wanted.value.act)
+  if (wanted.value?.act) await forms.value?.toggleFormOrRunAction(wanted.value.act)
   panel.value?.scrollIntoView({ block: 'nearest' })
 }
-watch([data, () => route.query.motion], openWanted)
+watch([data, () => route.query.motion], openMotionFormFromUrl)
 </script>
 
 <template>
@@ -88,9 +94,9 @@ watch([data, () => route.query.motion], openWanted)
           >查看并更正记录</RouterLink
         >
       </p>
-      <ActionButtons ref="forms" :key="links" small :acts="acts" :run="draft" />
+      <ActionButtons ref="forms" :key="formResetKey" small :acts="acts" :run="draftMotion" />
     </div>
-    <ScanBatches v-if="data?.piles.length" class="piles" :piles="data.piles" />
+    <ScanUploadProgress v-if="data?.piles.length" class="piles" :piles="data.piles" />
     <MotionCard v-for="motion in motions" :key="motion.reference" :motion="motion" @done="reload" />
   </section>
 </template>

@@ -6,15 +6,17 @@ import { sendAttemptCount } from '../../common/pending-actions'
 import { getDataOrThrow } from '../../common/client'
 import type { ExportColumn } from '../../common/list-export'
 import { useLoad } from '../../common/use-load'
-import { bank } from '../client'
-import ScanBatches from '../seals/ScanBatches.vue'
+import { bank } from '../api-client'
+import ScanUploadProgress from '../seals/ScanUploadProgress.vue'
 import MotionCard from './MotionCard.vue'
 import { FOLLOW_S, type Motion } from './motions'
 
-/** Lists the approved motions of all suits that still have to be sealed or submitted. */
-const ask = (rows?: 'all') =>
-  getDataOrThrow(bank.GET('/api/motions', { params: { query: { state: 'approved', rows } } }))
-const { data, error, reload, startPolling } = useLoad(() => ask())
+/** Fetches the approved motions of all suits that still have to be sealed or submitted. */
+const fetchApprovedMotions = (rowLimit?: 'all') =>
+  getDataOrThrow(
+    bank.GET('/api/motions', { params: { query: { state: 'approved', rows: rowLimit } } }),
+  )
+const { data, error, reload, startPolling } = useLoad(() => fetchApprovedMotions())
 const motions = computed(() => data.value?.motions ?? [])
 const count = defineModel<number>('count')
 watch(motions, (list) => (count.value = list.length))
@@ -27,7 +29,7 @@ const COLUMNS: ExportColumn<Motion>[] = [
   ['编号', (motion) => motion.reference],
   ['金额（元）', (motion) => motion.amount, 'money'],
 ]
-const fetchAll = async () => (await ask('all')).motions
+const fetchAllMotionsForExport = async () => (await fetchApprovedMotions('all')).motions
 </script>
 
 <template>
@@ -41,17 +43,17 @@ const fetchAll = async () => (await ask('all')).motions
         }}</span
       >
     </div>
-    <ScanBatches v-if="data.piles.length" class="piles" :piles="data.piles" />
+    <ScanUploadProgress v-if="data.piles.length" class="piles" :piles="data.piles" />
     <MotionCard
       v-for="motion in motions"
       :key="motion.reference"
       :motion="motion"
-      named
+      shows-suit
       @done="reload"
     />
     <ListExportButtons
       name="待盖章的申请"
-      :rows="fetchAll"
+      :rows="fetchAllMotionsForExport"
       :columns="COLUMNS"
       class="in-panel"
       small

@@ -2,10 +2,10 @@ import type { components } from '../../api/bank'
 import { downloadResponseAsFile } from '../../common/client'
 import { daysBetween } from '../../common/format'
 import { session } from '../../common/session'
-import { day } from '../ui/day'
-import type { Action, Item } from '../ui/types'
+import { formatShortDate } from '../ui/short-date'
+import type { PageAction, WorklistEntry } from '../ui/types'
 
-export type Row = components['schemas']['NoticeRow']
+export type LetterSummary = components['schemas']['NoticeRow']
 export type LetterKind = components['schemas']['NoticeKind']
 
 export const KINDS: Record<LetterKind, { letter: string; right: string }> = {
@@ -13,28 +13,28 @@ export const KINDS: Record<LetterKind, { letter: string; right: string }> = {
   demand: { letter: '催收函', right: '诉讼时效' },
   guarantor: { letter: '保证人催告函', right: '保证期间或保证债务的时效' },
 }
-/** The most loans in one drafting link, whose URL contains all their IDs. */
-export const LINK_MOST = 200
+/** The maximum number of loans in one link for drafting letters, whose URL lists all their IDs. */
+export const MAX_LOANS_PER_LINK = 200
 
-export const writingLink = (loans: string[], kind: LetterKind): string =>
-  `/notices?loans=${loans.slice(0, LINK_MOST).join(',')}&kind=${kind}`
+export const letterDraftingUrl = (loans: string[], kind: LetterKind): string =>
+  `/notices?loans=${loans.slice(0, MAX_LOANS_PER_LINK).join(',')}&kind=${kind}`
 
 /** Returns one link for each kind of letter, which drafts that letter for the given loans. */
-export const writingActions = (loans: string[]): Action[] =>
+export const letterDraftingActions = (loans: string[]): PageAction[] =>
   (Object.keys(KINDS) as LetterKind[]).map((kind) => ({
     key: kind,
     name: `起草${KINDS[kind].letter}`,
-    to: writingLink(loans, kind),
+    to: letterDraftingUrl(loans, kind),
   }))
 
-export const printLetters = (rows: Row[]): Promise<void> =>
+export const printLetters = (letters: LetterSummary[]): Promise<void> =>
   downloadResponseAsFile(
     '/api/notices/print',
-    { numbers: rows.map((row) => row.number) },
-    rows.length === 1 ? `${rows[0]!.number}.pdf` : `通知-${session.value!.today}.pdf`,
+    { numbers: letters.map((row) => row.number) },
+    letters.length === 1 ? `${letters[0]!.number}.pdf` : `通知-${session.value!.today}.pdf`,
   )
 
-const MARKS: Record<Row['state'], Pick<Item, 'state' | 'tone'>> = {
+const MARKS: Record<LetterSummary['state'], Pick<WorklistEntry, 'state' | 'tone'>> = {
   written: {},
   sent: { state: '待签收', tone: 'info' },
   refused: { state: '拒收', tone: 'bad' },
@@ -42,20 +42,22 @@ const MARKS: Record<Row['state'], Pick<Item, 'state' | 'tone'>> = {
   arrived: { state: '已送达', tone: 'ok' },
 }
 
-const whenOf = ({ state, on }: Row) => {
+const describeLetterAge = ({ state, on }: LetterSummary) => {
   const days = daysBetween(on, session.value!.today)
-  if (state === 'returned') return `${day(on)}寄出`
+  if (state === 'returned') return `${formatShortDate(on)}寄出`
   if (!days) return '今天'
   if (state === 'written') return `已等待 ${days} 天`
-  return state === 'sent' ? `已寄出 ${days} 天` : day(on)
+  return state === 'sent' ? `已寄出 ${days} 天` : formatShortDate(on)
 }
 
-export const itemOf = (row: Row): Item => ({
-  key: row.number,
-  title: row.to + (row.to_mark ?? ''),
-  due: row.due,
-  when: whenOf(row),
-  ...(row.state === 'written' ? { state: row.label } : { ...MARKS[row.state], says: row.label }),
+export const letterToWorklistItem = (letter: LetterSummary): WorklistEntry => ({
+  key: letter.number,
+  title: letter.to + (letter.to_mark ?? ''),
+  due: letter.due,
+  when: describeLetterAge(letter),
+  ...(letter.state === 'written'
+    ? { state: letter.label }
+    : { ...MARKS[letter.state], says: letter.label }),
 })
 
-export const badgeOf = (row: Row) => MARKS[row.state]
+export const letterStatusBadge = (letter: LetterSummary) => MARKS[letter.state]

@@ -2,13 +2,13 @@
 import { computed, watch } from 'vue'
 import { getDataOrThrow } from '../../common/client'
 import { useLoad } from '../../common/use-load'
-import { bank } from '../client'
-import { handedTimes } from './selection'
+import { bank } from '../api-client'
+import { reassignmentCount } from './suit-selection'
 
 /** Chooses the officer whose suits a list shows. The value is an account ID, or 0 for all. */
 const officer = defineModel<number>({ required: true })
 const { data, reload } = useLoad(() => getDataOrThrow(bank.GET('/api/officers')))
-watch(handedTimes, reload)
+watch(reassignmentCount, reload)
 
 /**
  * The officers to choose from. Officers whose suits must be reassigned come first, and officers of

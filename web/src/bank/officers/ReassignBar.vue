@@ -9,32 +9,32 @@ import ReassignCases from './ReassignCases.vue'
  */
 const props = defineProps<{ suits: string[]; hidden: number }>()
 const emit = defineEmits<{ done: []; clear: [] }>()
-const said = ref('')
+const statusMessage = ref('')
 watch(
   () => props.suits.length,
-  (n) => n && (said.value = ''),
+  (n) => n && (statusMessage.value = ''),
 )
-const finish = (says: string) => {
-  said.value = says
+const onSuitsReassigned = (message: string) => {
+  statusMessage.value = message
   emit('clear')
   emit('done')
 }
 </script>
 
 <template>
-  <section v-if="suits.length || said" class="hand-bar no-print" aria-label="批量移交">
+  <section v-if="suits.length || statusMessage" class="hand-bar no-print" aria-label="批量移交">
     <template v-if="suits.length">
       <span
         >已选 <b class="num">{{ suits.length }}</b> 件案件<span v-if="hidden" class="soon"
           >，其中 {{ hidden }} 件不在当前条件内</span
         ></span
       >
-      <ReassignCases :suits="suits" @done="finish" />
+      <ReassignCases :suits="suits" @done="onSuitsReassigned" />
       <el-button text @click="emit('clear')">取消选择</el-button>
     </template>
     <template v-else>
-      <StatusBadge tone="ok" plain role="status">{{ said }}</StatusBadge>
-      <el-button text @click="said = ''">收起</el-button>
+      <StatusBadge tone="ok" plain role="status">{{ statusMessage }}</StatusBadge>
+      <el-button text @click="statusMessage = ''">收起</el-button>
     </template>
   </section>
 </template>

@@ -1,50 +1,56 @@
 <script setup lang="ts">
 import { nextTick, ref, watch } from 'vue'
 import { getDataOrThrow } from '../../common/client'
-import { bank } from '../client'
+import { bank } from '../api-client'
 import ActionButtons from '../ui/ActionButtons.vue'
 import { sendAction } from '../ui/send-action'
-import type { Action, Values } from '../ui/types'
-import { handedTimes } from './selection'
+import type { PageAction, Values } from '../ui/types'
+import { reassignmentCount } from './suit-selection'
 
 /**
- * The button and the form that hand suits over. The form is fetched on demand, because the possible
- * successors depend on the suits' sub-branches.
+ * The button and form for reassigning suits to another officer. The form is fetched on demand,
+ * because the eligible officers depend on the suits' sub-branches.
  */
 const props = defineProps<{ suits: string[]; link?: boolean }>()
 const emit = defineEmits<{ done: [says: string] }>()
-const act = ref<Action>()
+const act = ref<PageAction>()
 const refusal = ref('')
 const isAsking = ref(false)
 const form = ref<InstanceType<typeof ActionButtons>>()
-const close = () => ((act.value = undefined), (refusal.value = ''))
-watch(() => props.suits.join(), close)
+const closeReassignForm = () => ((act.value = undefined), (refusal.value = ''))
+watch(() => props.suits.join(), closeReassignForm)
 
-const ask = async () => {
-  close()
+const openReassignForm = async () => {
+  closeReassignForm()
   isAsking.value = true
   try {
     act.value = await getDataOrThrow(
       bank.POST('/api/handovers/form', { body: { suits: props.suits } }),
     )
     await nextTick()
-    await form.value?.show(act.value)
+    await form.value?.ensureActionFormOpen(act.value)
   } catch (refused) {
     refusal.value = (refused as Error).message
   }
   isAsking.value = false
 }
-const reassign = async (offered: Action, values: Values) => {
-  const named = { ...offered, with: { suits: props.suits } }
+const reassignSuits = async (action: PageAction, values: Values) => {
+  const named = { ...action, with: { suits: props.suits } }
   emit('done', (await sendAction<{ says: string }>('/api/handovers', named, values)).says)
-  handedTimes.value++
+  reassignmentCount.value++
 }
 </script>
 
 <template>
   <div class="hand-cases no-print" :class="{ open: act || refusal }">
-    <ActionButtons v-if="act" ref="form" :acts="[act]" :run="reassign" @close="close" />
-    <el-button v-else type="primary" :link="link" :loading="isAsking" @click="ask"
+    <ActionButtons
+      v-if="act"
+      ref="form"
+      :acts="[act]"
+      :run="reassignSuits"
+      @close="closeReassignForm"
+    />
+    <el-button v-else type="primary" :link="link" :loading="isAsking" @click="openReassignForm"
       >移交案件</el-button
     >
     <span v-if="refusal" class="urgent" role="alert">{{ refusal }}</span>

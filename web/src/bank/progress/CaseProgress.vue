@@ -4,56 +4,68 @@ import EmptyState from '../../common/EmptyState.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { getDataOrThrow } from '../../common/client'
 import { useLoad } from '../../common/use-load'
-import { bank } from '../client'
+import { bank } from '../api-client'
 import JudgmentStages from '../judgment/JudgmentStages.vue'
 import Motions from '../motions/Motions.vue'
 import ActionButtons from '../ui/ActionButtons.vue'
-import { day } from '../ui/day'
+import { formatShortDate } from '../ui/short-date'
 import { sendAction } from '../ui/send-action'
-import type { Action, Values } from '../ui/types'
-import DefendantPapers from './DefendantPapers.vue'
-import Steps from './Steps.vue'
+import type { PageAction, Values } from '../ui/types'
+import DefendantSubmissions from './DefendantSubmissions.vue'
+import StageSteps from './StageSteps.vue'
 
 /**
- * The progress tab (案件进展): the suit's stages at the court, newest first, dated by the events
- * themselves. A change of `seen` triggers a reload.
+ * The progress tab of a suit. It lists the stages at court, newest first, each with the date on
+ * which it happened. A change of `reloadTrigger` reloads the list.
  */
-const props = defineProps<{ reference: string; loan: string; seen?: unknown }>()
+const props = defineProps<{ reference: string; loan: string; reloadTrigger?: unknown }>()
 defineEmits<{ changed: [] }>()
 const { data, error, reload } = useLoad(() =>
   getDataOrThrow(bank.GET('/api/suits/{id}/course', { params: { path: { id: props.reference } } })),
 )
-watch(() => props.seen, reload)
+watch(() => props.reloadTrigger, reload)
 
 /**
- * The child component that shows the stages from the judgment on. This component leaves those
- * stages out of its own list, and passes their steps to the child.
+ * The child component that shows the judgment and all later stages. Those stages are left out of
+ * this component's own list, so that none appears twice.
  */
-const judged = ref<InstanceType<typeof JudgmentStages>>()
+const judgmentPanel = ref<InstanceType<typeof JudgmentStages>>()
 const stages = computed(() => {
-  const told: string[] | undefined = judged.value?.told
-  return told && data.value?.stages.filter(({ key }) => !told.includes(key))
+  const childStageKeys: string[] | undefined = judgmentPanel.value?.stageKeys
+  return childStageKeys && data.value?.stages.filter(({ key }) => !childStageKeys.includes(key))
 })
-const stepsOf = (key: string) => data.value?.stages.find((one) => one.key === key)?.steps ?? []
+const stepsOfStage = (stageKey: string) =>
+  data.value?.stages.find((one) => one.key === stageKey)?.steps ?? []
 
-const said = ref('')
-const attend = async (act: Action, values: Values) => {
-  said.value = (await sendAction(`/api/suits/${props.reference}/hearing`, act, values)).says ?? ''
+const statusMessage = ref('')
+const assignHearingAttendee = async (action: PageAction, values: Values) => {
+  statusMessage.value =
+    (await sendAction(`/api/suits/${props.reference}/hearing`, action, values)).says ?? ''
   await reload()
 }
 </script>
 
 <template>
   <div class="stack course">
-    <DefendantPapers
+    <DefendantSubmissions
       v-if="data?.defendant_papers"
       :reference="reference"
       :of="data.defendant_papers"
       @changed="reload"
     />
-    <Motions :reference="reference" :loan="loan" :seen="seen" @changed="$emit('changed')" />
-    <JudgmentStages ref="judged" :reference="reference" :seen="seen" @changed="$emit('changed')">
-      <template #stage="{ stage }"><Steps :steps="stepsOf(stage)" /></template>
+    <Motions
+      :reference="reference"
+      :loan="loan"
+      :reload-trigger="reloadTrigger"
+      @changed="$emit('changed')"
+    />
+    <JudgmentStages
+      ref="judgmentPanel"
+      :reference="reference"
+      :reload-trigger="reloadTrigger"
+      @changed="$emit('changed')"
+    >
+      <template #stage="{ stage }"><StageSteps :steps="stepsOfStage(stage)" /></template>
     </JudgmentStages>
     <EmptyState v-if="error" class="panel" kind="error" title="案件进展加载失败" :says="error">
       <el-button size="small" @click="reload">重试</el-button>
@@ -73,7 +85,8 @@ const attend = async (act: Action, values: Values) => {
           <p class="state">
             <StatusBadge :tone="stage.tone">{{ stage.state }}</StatusBadge>
             <b v-if="stage.on" class="num"
-              >{{ stage.is_last_day ? '至 ' : '' }}{{ day(stage.on) }} {{ stage.hour }}</b
+              >{{ stage.is_last_day ? '至 ' : '' }}{{ formatShortDate(stage.on) }}
+              {{ stage.hour }}</b
             >
           </p>
           <p v-if="stage.says" class="soft">{{ stage.says }}</p>
@@ -83,9 +96,16 @@ const attend = async (act: Action, values: Values) => {
               <dd :class="{ urgent: fact.tone === 'bad' }">{{ fact.says }}</dd>
             </template>
           </dl>
-          <ActionButtons v-if="stage.acts.length" :acts="stage.acts" small :run="attend" />
-          <p v-if="stage.key === 'hearing' && said" class="soft" role="status">{{ said }}</p>
-          <Steps :steps="stage.steps" />
+          <ActionButtons
+            v-if="stage.acts.length"
+            :acts="stage.acts"
+            small
+            :run="assignHearingAttendee"
+          />
+          <p v-if="stage.key === 'hearing' && statusMessage" class="soft" role="status">
+            {{ statusMessage }}
+          </p>
+          <StageSteps :steps="stage.steps" />
         </div>
       </li>
     </ol>

@@ -1,5 +1,5 @@
 import type { components } from '../../api/bank'
 
-export type Stage = components['schemas']['CourseStage']
-export type Step = components['schemas']['CourseStep']
+export type CaseProgressStage = components['schemas']['CourseStage']
+export type CaseProgressStep = components['schemas']['CourseStep']
 export type Hearing = components['schemas']['Hearing']

@@ -1,7 +1,7 @@
 <script setup lang="ts">
-import type { FigureRow } from './figures'
+import type { FigureTableRow } from './suit-report'
 
-defineProps<{ label: string; head: string; columns: { name: string }[]; rows: FigureRow[] }>()
+defineProps<{ label: string; head: string; columns: { name: string }[]; rows: FigureTableRow[] }>()
 </script>
 
 <template>

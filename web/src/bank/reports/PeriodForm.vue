@@ -2,15 +2,17 @@
 import { computed } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import ActionButtons from '../ui/ActionButtons.vue'
-import type { Action, Values } from '../ui/types'
-import type { Period } from './figures'
+import type { PageAction, Values } from '../ui/types'
+import type { ReportPeriod } from './suit-report'
 
-/** The form that puts a report's period into the URL. `check` tries the period on the server first,
- * so that an invalid one stays in the form. */
-const props = defineProps<{ period?: Period; check: (period: Values) => Promise<unknown> }>()
+/**
+ * The form that puts a report's period into the URL. It first calls `check`, which asks the server,
+ * so that an invalid period is reported in the form.
+ */
+const props = defineProps<{ period?: ReportPeriod; check: (period: Values) => Promise<unknown> }>()
 const route = useRoute()
 const router = useRouter()
-const acts = computed<Action[]>(() => [
+const acts = computed<PageAction[]>(() => [
   {
     key: 'period',
     name: '更改期间',
@@ -20,12 +22,12 @@ const acts = computed<Action[]>(() => [
     ],
   },
 ])
-const change = async (_: Action, values: Values) => {
+const applyReportPeriod = async (_: PageAction, values: Values) => {
   await props.check(values)
   await router.replace({ query: { ...route.query, ...values } })
 }
 </script>
 
 <template>
-  <ActionButtons :acts="acts" :run="change" />
+  <ActionButtons :acts="acts" :run="applyReportPeriod" />
 </template>

@@ -7,85 +7,112 @@ import { getDataOrThrow } from '../../common/client'
 import { joinFilterLabels, type ExportColumn } from '../../common/list-export'
 import { useLoad } from '../../common/use-load'
 import { caseStageLabel } from '../../common/case-states'
-import { bank } from '../client'
+import { bank } from '../api-client'
 import PageHeader from '../ui/PageHeader.vue'
 import type { Values } from '../ui/types'
-import { pageOfSuit } from './figures'
+import { suitPagePath } from './suit-report'
 import {
-  NAMES,
+  FIGURE_LABELS,
   PARTS,
   STOCK,
-  columnOf,
-  textOf,
+  figureToExportColumn,
+  formatRecoveryFigure,
   withoutUnusedColumns,
   type RecoveryFigureKey,
-} from './recoveries'
+} from './recovery-report'
 
-/** The receipts, filings, decisions, fees or open suits behind one sum of the recovery report. */
+/**
+ * This page lists the payments received, filings, decisions, fees or open suits that make up one
+ * figure of the debt recovery report.
+ */
 const { from, to, by, key, name, ...query } = useRoute().query as Values
 const figure = (query.figure ?? 'receipts') as RecoveryFigureKey
-const ask = (rows?: 'all') =>
+const fetchRecoveryEvents = (rowLimit?: 'all') =>
   getDataOrThrow(
     bank.GET('/api/reports/recoveries/events', {
-      params: { query: { from, to, by, key, figure, rows } },
+      params: { query: { from, to, by, key, figure, rows: rowLimit } },
     }),
   )
-const { data, error, reload } = useLoad(ask)
-const fetchAll = async () => (await ask('all')).rows
-type Row = Awaited<ReturnType<typeof fetchAll>>[number]
+const { data, error, reload } = useLoad(fetchRecoveryEvents)
+const fetchAllRecoveryEvents = async () => (await fetchRecoveryEvents('all')).rows
+type RecoveryEvent = Awaited<ReturnType<typeof fetchAllRecoveryEvents>>[number]
 
-interface List {
+interface EventListLayout {
   name: string
-  unit: string
+  countUnit: string
   /** The header of the date column. Absent for a list whose rows have no date. */
-  day?: string
-  opens: RecoveryFigureKey[]
-  sums: RecoveryFigureKey[]
+  dateHeader?: string
+  openedByFigures: RecoveryFigureKey[]
+  sumColumns: RecoveryFigureKey[]
 }
-const RECEIPTS: List = {
+const RECEIPTS: EventListLayout = {
   name: '回款明细',
-  unit: '笔',
-  day: '到账日',
-  opens: ['receipts', ...PARTS],
-  sums: PARTS,
+  countUnit: '笔',
+  dateHeader: '到账日',
+  openedByFigures: ['receipts', ...PARTS],
+  sumColumns: PARTS,
 }
-const LISTS: List[] = [
-  { name: '起诉明细', unit: '件', day: '收件日', opens: ['filed', 'claimed'], sums: ['claimed'] },
+const LISTS: EventListLayout[] = [
+  {
+    name: '起诉明细',
+    countUnit: '件',
+    dateHeader: '收件日',
+    openedByFigures: ['filed', 'claimed'],
+    sumColumns: ['claimed'],
+  },
   {
     name: '裁判明细',
-    unit: '件',
-    day: '裁判日',
-    opens: ['decided', 'awarded', 'unentered'],
-    sums: ['awarded'],
+    countUnit: '件',
+    dateHeader: '裁判日',
+    openedByFigures: ['decided', 'awarded', 'unentered'],
+    sumColumns: ['awarded'],
   },
-  { name: '诉讼费明细', unit: '笔', day: '缴费日', opens: ['fees'], sums: ['fees'] },
-  { name: '诉讼费明细', unit: '笔', opens: ['undated_fees'], sums: ['undated_fees'] },
-  { name: '在办案件明细', unit: '件', opens: STOCK, sums: ['owed', 'owed_principal'] },
+  {
+    name: '诉讼费明细',
+    countUnit: '笔',
+    dateHeader: '缴费日',
+    openedByFigures: ['fees'],
+    sumColumns: ['fees'],
+  },
+  {
+    name: '诉讼费明细',
+    countUnit: '笔',
+    openedByFigures: ['undated_fees'],
+    sumColumns: ['undated_fees'],
+  },
+  {
+    name: '在办案件明细',
+    countUnit: '件',
+    openedByFigures: STOCK,
+    sumColumns: ['owed', 'owed_principal'],
+  },
 ]
-const list = LISTS.find(({ opens }) => opens.includes(figure)) ?? RECEIPTS
+const list = LISTS.find(({ openedByFigures }) => openedByFigures.includes(figure)) ?? RECEIPTS
 const filter = joinFilterLabels(
-  list.day && from && to && `${from} 至 ${to}`,
+  list.dateHeader && from && to && `${from} 至 ${to}`,
   name,
-  figure in NAMES && `指标：${NAMES[figure]}`,
+  figure in FIGURE_LABELS && `指标：${FIGURE_LABELS[figure]}`,
 )
-const basisOf = ({ receipt, figures }: Partial<Row>) => {
+const paymentAllocationBasis = ({ receipt, figures }: Partial<RecoveryEvent>) => {
   if (!receipt || figures?.unsplit === figures?.cash) return ''
   return receipt.is_judged ? '判项' : '合同'
 }
 
 /**
- * A row of the table. All fields but the figures are optional, because the totals have no others.
+ * A row of the exported table. Only `figures` is required, because the totals row has nothing else.
  */
-type EventTableRow = Partial<Row> & Pick<Row, 'figures'>
-const DAY: ExportColumn<EventTableRow>[] = list.day ? [[list.day, (row) => row.on, 'date']] : []
-const OF_RECEIPT: ExportColumn<EventTableRow>[] = [
+type EventOrTotalRow = Partial<RecoveryEvent> & Pick<RecoveryEvent, 'figures'>
+const DAY: ExportColumn<EventOrTotalRow>[] = list.dateHeader
+  ? [[list.dateHeader, (row) => row.on, 'date']]
+  : []
+const OF_RECEIPT: ExportColumn<EventOrTotalRow>[] = [
   ['款项类型', (row) => row.receipt?.way],
   ['付款人', (row) => row.receipt?.payer],
-  ['抵充依据', basisOf],
+  ['抵充依据', paymentAllocationBasis],
   ['核心交易流水号', (row) => row.receipt?.number],
   ['证据编号', (row) => row.receipt?.record],
 ]
-const COLUMNS: ExportColumn<EventTableRow>[] = [
+const COLUMNS: ExportColumn<EventOrTotalRow>[] = [
   ['借款人', (row) => row.suit?.borrower],
   ['合同编号', (row) => row.suit?.contract_no],
   ['法院', (row) => row.suit?.court],
@@ -94,25 +121,25 @@ const COLUMNS: ExportColumn<EventTableRow>[] = [
   ['经办人', (row) => row.officer],
   ['当前阶段', (row) => row.progress && caseStageLabel(row.progress)],
   ...DAY,
-  ...list.sums.map(columnOf),
+  ...list.sumColumns.map(figureToExportColumn),
   ...(list === RECEIPTS ? OF_RECEIPT : []),
 ]
 </script>
 
 <template>
-  <PageHeader :title="data ? `${list.name}：${data.count} ${list.unit}` : list.name">
+  <PageHeader :title="data ? `${list.name}：${data.count} ${list.countUnit}` : list.name">
     <template #before>
       <RouterLink :to="{ path: '/reports', query: { from, to, by } }">返回报表</RouterLink>
     </template>
     {{ filter }}
     <b v-if="data && data.count > data.rows.length"
-      >仅列出前 {{ data.rows.length }} {{ list.unit }}，合计、导出和打印含全部。</b
+      >仅列出前 {{ data.rows.length }} {{ list.countUnit }}，合计、导出和打印含全部。</b
     >
     <template #do>
       <ListExportButtons
         v-if="data?.count"
         :name="list.name"
-        :rows="fetchAll"
+        :rows="fetchAllRecoveryEvents"
         :total="{ figures: data.total }"
         :columns="COLUMNS"
         :filter="filter"
@@ -130,17 +157,21 @@ const COLUMNS: ExportColumn<EventTableRow>[] = [
         <tr>
           <th>借款人</th>
           <th>法院和案号</th>
-          <th v-if="list.day">{{ list.day }}</th>
+          <th v-if="list.dateHeader">{{ list.dateHeader }}</th>
           <th>{{ list === RECEIPTS ? '款项类型' : '当前阶段' }}</th>
-          <th v-for="sum in withoutUnusedColumns(list.sums, data.total)" :key="sum" class="right">
-            {{ NAMES[sum] }}
+          <th
+            v-for="sum in withoutUnusedColumns(list.sumColumns, data.total)"
+            :key="sum"
+            class="right"
+          >
+            {{ FIGURE_LABELS[sum] }}
           </th>
         </tr>
       </thead>
       <tbody>
         <tr v-for="(row, i) in data.rows" :key="i">
           <td>
-            <RouterLink :to="pageOfSuit(row.suit)">{{
+            <RouterLink :to="suitPagePath(row.suit)">{{
               row.suit.borrower || row.suit.contract_no
             }}</RouterLink>
             <p class="note">{{ row.suit.sub_branch }} {{ row.officer }}</p>
@@ -149,10 +180,12 @@ const COLUMNS: ExportColumn<EventTableRow>[] = [
             {{ row.suit.court }}
             <p class="note">{{ row.suit.case_number }}</p>
           </td>
-          <td v-if="list.day" class="num">{{ row.on }}</td>
+          <td v-if="list.dateHeader" class="num">{{ row.on }}</td>
           <td v-if="row.receipt">
             {{ row.receipt.way }} {{ row.receipt.payer }}
-            <p v-if="basisOf(row)" class="note">按{{ basisOf(row) }}抵充</p>
+            <p v-if="paymentAllocationBasis(row)" class="note">
+              按{{ paymentAllocationBasis(row) }}抵充
+            </p>
           </td>
           <td v-else class="nowrap">
             <StatusBadge :tone="row.progress.tone" plain>{{
@@ -160,21 +193,21 @@ const COLUMNS: ExportColumn<EventTableRow>[] = [
             }}</StatusBadge>
           </td>
           <td
-            v-for="sum in withoutUnusedColumns(list.sums, data.total)"
+            v-for="sum in withoutUnusedColumns(list.sumColumns, data.total)"
             :key="sum"
             class="right num"
           >
-            {{ textOf(row.figures, sum) }}
+            {{ formatRecoveryFigure(row.figures, sum) }}
           </td>
         </tr>
         <tr class="sum">
-          <th scope="row" :colspan="list.day ? 4 : 3">合计</th>
+          <th scope="row" :colspan="list.dateHeader ? 4 : 3">合计</th>
           <td
-            v-for="sum in withoutUnusedColumns(list.sums, data.total)"
+            v-for="sum in withoutUnusedColumns(list.sumColumns, data.total)"
             :key="sum"
             class="right num"
           >
-            {{ textOf(data.total, sum) }}
+            {{ formatRecoveryFigure(data.total, sum) }}
           </td>
         </tr>
       </tbody>

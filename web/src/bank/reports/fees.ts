@@ -1,10 +1,10 @@
 import type { components } from '../../api/bank'
 import { formatYuan } from '../../common/format'
 import type { ExportColumn } from '../../common/list-export'
-import { sumOf } from '../suits/rows'
+import { sumAmounts } from '../suits/rows'
 
-export type Fee = components['schemas']['FeeRow']
-export type FeeList = keyof components['schemas']['FeeSheet']
+export type CourtFee = components['schemas']['FeeRow']
+export type FeeListKind = keyof components['schemas']['FeeSheet']
 
 const CAUSES = {
   judgment: '判决生效',
@@ -45,26 +45,27 @@ export const FEE_LISTS = {
   },
 }
 
-export const detailOf = (fee: Partial<Fee>) =>
+export const refundCauseOrPaymentReference = (fee: Partial<CourtFee>) =>
   fee.cause ? CAUSES[fee.cause] : (fee.voucher ?? fee.payment_code)
-export const totalOf = (fees: Fee[]): string | undefined =>
-  fees.some((fee) => fee.amount) ? sumOf(fees.map((fee) => fee.amount ?? '0.00')) : undefined
-export const describeFees = (fees: Fee[]): string => {
+export const totalFeeAmount = (fees: CourtFee[]): string | undefined =>
+  fees.some((fee) => fee.amount) ? sumAmounts(fees.map((fee) => fee.amount ?? '0.00')) : undefined
+export const describeFeeCountAndTotal = (fees: CourtFee[]): string => {
   const unknown = fees.filter((fee) => !fee.amount).length
-  const total = totalOf(fees)
+  const total = totalFeeAmount(fees)
   if (!total) return `${fees.length} 笔`
   return `${fees.length} 笔，${formatYuan(total)} 元${unknown ? `（${unknown} 笔金额未计）` : ''}`
 }
 
 /**
- * The columns of the exported fee list. Fields are optional, since the total has only an amount.
+ * The columns of the exported fee list. A row's fields are optional, because the totals row has
+ * only an amount.
  */
-export const sheetColumns = (list: FeeList): ExportColumn<Partial<Fee>>[] => [
+export const feeExportColumns = (list: FeeListKind): ExportColumn<Partial<CourtFee>>[] => [
   ['法院', (row) => row.suit?.court],
   ['案号', (row) => row.suit?.case_number],
   ['被告', (row) => row.suit?.borrower],
   ['支行', (row) => row.suit?.sub_branch],
   [FEE_LISTS[list].sum, (row) => row.amount, 'money'],
-  [FEE_LISTS[list].detail, detailOf],
+  [FEE_LISTS[list].detail, refundCauseOrPaymentReference],
   [FEE_LISTS[list].day, (row) => row.on, 'date'],
 ]

@@ -5,12 +5,12 @@ import CourtDocument from '../../common/CourtDocument.vue'
 import { getDataOrThrow } from '../../common/client'
 import { useKeyboardShortcuts } from '../../common/keyboard'
 import { useLoad } from '../../common/use-load'
-import { bank } from '../client'
-import MotionEffects from '../motions/MotionEffects.vue'
-import { performMotionAction, paperUrl, type Motion } from '../motions/motions'
+import { bank } from '../api-client'
+import MotionFiguresAndWarnings from '../motions/MotionFiguresAndWarnings.vue'
+import { performMotionAction, motionDocumentUrl, type Motion } from '../motions/motions'
 import ActionButtons from '../ui/ActionButtons.vue'
-import type { Action, Values } from '../ui/types'
-import CourtWarnings from './CourtWarnings.vue'
+import type { PageAction, Values } from '../ui/types'
+import CourtPlatformWarnings from './CourtPlatformWarnings.vue'
 
 /** Shows one motion to its reviewer. Approval is possible only after its documents have loaded. */
 const props = defineProps<{ motion: Motion }>()
@@ -20,30 +20,33 @@ const { data, error, reload } = useLoad(() =>
   getDataOrThrow(bank.GET('/api/suits/{id}/motions/{motion}', { params: { path } })),
 )
 /** The loaded motion, unless its version differs from the one in the list. */
-const shown = computed(() =>
+const loadedMotion = computed(() =>
   data.value?.version === props.motion.version ? data.value : undefined,
 )
 const papers = computed(() =>
-  (shown.value?.sheets ?? []).map((sheet) => ({
+  (loadedMotion.value?.sheets ?? []).map((sheet) => ({
     ...sheet,
     rows: sheet.rows.map((cells) => ({ cells, sources: [], evidence: [] })),
   })),
 )
-const actionNamed = (key: string) =>
-  (shown.value ?? props.motion).acts.find((act) => act.key === key)
-const approval = computed(() => actionNamed('approve'))
-const refusals = computed(() => [actionNamed('return') ?? []].flat())
+const findMotionAction = (key: string) =>
+  (loadedMotion.value ?? props.motion).acts.find((action) => action.key === key)
+const approval = computed(() => findMotionAction('approve'))
+const refusals = computed(() => [findMotionAction('return') ?? []].flat())
 /** The reviewer's comment on the previous version, which this version answers. */
-const asked = computed(() => props.motion.story.find((step) => step.code === 'returned'))
+const previousReviewComment = computed(() =>
+  props.motion.story.find((step) => step.code === 'returned'),
+)
 
 const acts = ref<InstanceType<typeof ActionButtons>>()
-const run = (act: Action, values: Values) => performMotionAction(props.motion, act, values)
-const approve = () => {
-  if (shown.value && approval.value) void run(approval.value, {})
+const runMotionAction = (action: PageAction, values: Values) =>
+  performMotionAction(props.motion, action, values)
+const approveMotion = () => {
+  if (loadedMotion.value && approval.value) void runMotionAction(approval.value, {})
 }
 useKeyboardShortcuts({
-  a: approve,
-  s: () => void (refusals.value[0] && acts.value?.start(refusals.value[0])),
+  a: approveMotion,
+  s: () => void (refusals.value[0] && acts.value?.toggleFormOrRunAction(refusals.value[0])),
 })
 </script>
 
@@ -61,12 +64,14 @@ useKeyboardShortcuts({
         </p>
       </div>
       <p>{{ motion.says }}</p>
-      <p v-if="asked" class="soft">{{ asked.by }}上次的修改意见：{{ asked.says }}</p>
-      <MotionEffects :motion="shown ?? motion" />
-      <CourtWarnings :warnings="shown?.court_warnings" />
-      <ActionButtons ref="acts" :acts="refusals" :run="run">
+      <p v-if="previousReviewComment" class="soft">
+        {{ previousReviewComment.by }}上次的修改意见：{{ previousReviewComment.says }}
+      </p>
+      <MotionFiguresAndWarnings :motion="loadedMotion ?? motion" />
+      <CourtPlatformWarnings :warnings="loadedMotion?.court_warnings" />
+      <ActionButtons ref="acts" :acts="refusals" :run="runMotionAction">
         <template v-if="approval">
-          <el-button type="primary" :disabled="!shown" @click="approve">{{
+          <el-button type="primary" :disabled="!loadedMotion" @click="approveMotion">{{
             motion.notices.length ? `确认 ${motion.notices.length} 项提醒并批准` : '批准'
           }}</el-button>
           <span class="note">{{ approval.says }}按 A 批准，按 S 退回。</span>
@@ -76,7 +81,7 @@ useKeyboardShortcuts({
     <EmptyState v-if="error" class="panel" kind="error" title="文书加载失败" :says="error">
       <el-button size="small" @click="reload">重试</el-button>
     </EmptyState>
-    <section v-else-if="!shown" class="panel"><EmptyState kind="loading" /></section>
+    <section v-else-if="!loadedMotion" class="panel"><EmptyState kind="loading" /></section>
     <section
       v-for="(paper, i) in papers"
       :key="i"
@@ -85,7 +90,7 @@ useKeyboardShortcuts({
     >
       <div class="bar no-print">
         <h2>{{ motion.papers[i]?.title }}</h2>
-        <a :href="paperUrl(motion, i)" target="_blank" rel="noopener"
+        <a :href="motionDocumentUrl(motion, i)" target="_blank" rel="noopener"
           >PDF<span class="sr">（新窗口）</span></a
         >
       </div>

@@ -1,16 +1,16 @@
 <script setup lang="ts">
 import { formatYuan } from '../../common/format'
 import DeadlineRow from '../deadlines/DeadlineRow.vue'
-import type { RunAction, Waiver } from '../deadlines/types'
+import type { ActionHandler, WaiverAwaitingReview } from '../deadlines/types'
 import ActionButtons from '../ui/ActionButtons.vue'
-import { day } from '../ui/day'
+import { formatShortDate } from '../ui/short-date'
 import { sendAction } from '../ui/send-action'
 
 /** Shows a waiver, sale or write-off to its reviewer, with the reason and what would be lost. */
-const props = defineProps<{ waiver: Waiver }>()
+const props = defineProps<{ waiver: WaiverAwaitingReview }>()
 const emit = defineEmits<{ decided: [] }>()
-const run: RunAction = async (act, values) => {
-  await sendAction(`/api/suits/${props.waiver.loan}/days`, act, values)
+const run: ActionHandler = async (action, values) => {
+  await sendAction(`/api/suits/${props.waiver.loan}/days`, action, values)
   emit('decided')
 }
 </script>
@@ -23,7 +23,10 @@ const run: RunAction = async (act, values) => {
         <p class="soft facts">
           <span>{{ waiver.entry.title }}</span>
           <span v-if="waiver.total">欠款 {{ formatYuan(waiver.total) }} 元</span>
-          <span>{{ waiver.entry.by }} {{ waiver.is_status ? '' : day(waiver.entry.on) }}提出</span>
+          <span
+            >{{ waiver.entry.by }}
+            {{ waiver.is_status ? '' : formatShortDate(waiver.entry.on) }}提出</span
+          >
           <RouterLink :to="{ path: `/loans/${waiver.loan}`, query: { right: waiver.row?.code } }"
             >查看该笔贷款</RouterLink
           >

@@ -4,76 +4,89 @@ import {
   queueAction,
   type UndoableRequest,
 } from '../../common/pending-actions'
-import type { Schemas } from '../today'
+import type { ApiSchemas } from '../menu-counts'
 
 /** Identifies one version of a drafted suit. */
-export interface Draft {
+export interface DraftVersion {
   reference: string
   version: number
   borrower?: string
 }
 
-export const TOGETHER = '/review'
-export const pageOf = (draft: Pick<Draft, 'reference'>): string => `/review?suit=${draft.reference}`
-export const keyOf = (draft: Draft): string => `${draft.reference} ${draft.version}`
+export const BULK_APPROVAL_PAGE = '/review'
+export const draftReviewPath = (draft: Pick<DraftVersion, 'reference'>): string =>
+  `/review?suit=${draft.reference}`
+export const draftVersionKey = (draft: DraftVersion): string =>
+  `${draft.reference} ${draft.version}`
 
 /**
- * Maps each draft that the reviewer has decided to the page path that identifies the pending
- * decision. The server still lists a draft until the decision reaches it.
+ * The drafts that the reviewer has approved or returned, each with the page path under which its
+ * decision is queued. The server still lists such a draft during the undo period.
  */
 const decided = shallowReactive(new Map<string, string>())
-export const isDecided = (draft: Draft): boolean => {
-  const page = decided.get(keyOf(draft))
+export const isDraftDecided = (draft: DraftVersion): boolean => {
+  const page = decided.get(draftVersionKey(draft))
   return !!page && !undoneOrRefusedActions.has(page)
 }
 
-const decide = (drafts: Draft[], act: Omit<UndoableRequest, 'before'>) => {
+const queueReviewDecision = (drafts: DraftVersion[], request: Omit<UndoableRequest, 'before'>) => {
   const { reference, version } = drafts[0]!
-  // Forget this page's earlier decisions, so that undone drafts do not count as decided again.
-  for (const [key, page] of decided) if (page === act.page) decided.delete(key)
-  for (const draft of drafts) decided.set(keyOf(draft), act.page)
+  // Forget the earlier decisions queued under the same page path. Otherwise the drafts of an undone
+  // decision would count as decided again.
+  for (const [key, page] of decided) if (page === request.page) decided.delete(key)
+  for (const draft of drafts) decided.set(draftVersionKey(draft), request.page)
   queueAction({
-    ...act,
+    ...request,
     before: { url: `/api/suits/${reference}`, says: { state: 'drafted', version } },
   })
 }
-const about = (draft: Draft) => ({
+const baseReviewRequest = (draft: DraftVersion) => ({
   name: draft.borrower ?? draft.reference,
-  page: pageOf(draft),
+  page: draftReviewPath(draft),
   url: `/api/reviews/${draft.reference}`,
 })
 
-export const approve = (draft: Draft): void =>
-  decide([draft], {
-    ...about(draft),
+export const approveDraft = (draft: DraftVersion): void =>
+  queueReviewDecision([draft], {
+    ...baseReviewRequest(draft),
     says: '批准',
     body: { act: 'approve', version: draft.version },
   })
 
 const REASON_BYTES = 500
 /**
- * Returns a draft to its author, with one requested change on each line. Checks the length here, so
- * that the error does not come ten seconds later.
+ * Sends a draft back to its author, with a comment that has one requested change on each line. The
+ * comment's length is checked here, because the server sees it only after the ten-second undo
+ * period.
  */
-export const returnDraft = (draft: Draft, typed: string): void => {
-  const lines = typed.split('\n').map((line) => line.trim())
+export const returnDraftWithComment = (draft: DraftVersion, comment: string): void => {
+  const lines = comment.split('\n').map((line) => line.trim())
   const reason = lines.filter(Boolean).join('\n')
   const over = new TextEncoder().encode(reason).length - REASON_BYTES
   if (over > 0) throw new Error(`合计最多 166 个字：请再删除 ${Math.ceil(over / 3)} 个字。`)
   const body = { act: 'return', version: draft.version, reason }
-  decide([draft], { ...about(draft), says: '退回', body, isPersonal: true })
+  queueReviewDecision([draft], {
+    ...baseReviewRequest(draft),
+    says: '退回',
+    body,
+    isPersonal: true,
+  })
 }
-/** The comment that the reviewer had typed for a return that was undone or refused. */
-export const previousComment = (draft: Draft): string | undefined =>
-  (undoneOrRefusedActions.get(pageOf(draft))?.body as { reason?: string } | undefined)?.reason
+/**
+ * Returns the comment that the reviewer typed when sending this draft back, if the reviewer then
+ * undid that action or the server refused it.
+ */
+export const unsentReturnComment = (draft: DraftVersion): string | undefined =>
+  (undoneOrRefusedActions.get(draftReviewPath(draft))?.body as { reason?: string } | undefined)
+    ?.reason
 
-export const approveTogether = (drafts: Draft[]): void =>
-  decide(drafts, {
+export const approveDraftsInBulk = (drafts: DraftVersion[]): void =>
+  queueReviewDecision(drafts, {
     says: '批准',
     name: `与模板一致的 ${drafts.length} 件`,
-    page: TOGETHER,
+    page: BULK_APPROVAL_PAGE,
     url: '/api/reviews',
     body: { suits: drafts.map(({ reference, version }) => ({ reference, version })) },
-    refusalsIn: (answer: Schemas['ReviewRefusals']) =>
+    refusalsIn: (answer: ApiSchemas['ReviewRefusals']) =>
       answer.refused.map((one) => `${one.reference} 未批准：${one.why}`),
   })

@@ -3,47 +3,55 @@ import { ref } from 'vue'
 import EmptyState from '../../common/EmptyState.vue'
 import StatusBadge, { type Tone } from '../../common/StatusBadge.vue'
 import Screenshot from './Screenshot.vue'
-import { duration, hours, moment, stopTasks, type Schemas } from './labels'
+import {
+  formatDuration,
+  formatHoursAndMinutes,
+  formatTimeWithDateIfNotToday,
+  stopTasks,
+  type ApiSchemas,
+} from './labels'
 
 /** Lists each robot with its browsers' current tasks and screenshots. */
-const props = defineProps<{ robots: Schemas['RobotsAtWork'] }>()
+const props = defineProps<{ robots: ApiSchemas['RobotsAtWork'] }>()
 const emit = defineEmits<{ changed: [] }>()
 
-const since = (at: string | null) =>
-  at ? duration(Math.max(0, Date.parse(props.robots.now) - Date.parse(at))) : ''
-const today = (robot: Schemas['Robot']) =>
+const formatElapsedTime = (startedAt: string | null) =>
+  startedAt ? formatDuration(Math.max(0, Date.parse(props.robots.now) - Date.parse(startedAt))) : ''
+const describeTodaysWork = (robot: ApiSchemas['Robot']) =>
   [
-    robot.done && `今日完成 ${robot.done} 项，折合人工 ${hours(robot.minutes)}`,
+    robot.done && `今日完成 ${robot.done} 项，折合人工 ${formatHoursAndMinutes(robot.minutes)}`,
     robot.stopped && `已停止 ${robot.stopped} 项`,
   ]
     .filter(Boolean)
     .join('；') || '今日暂无已完成的任务'
 
-const badgesOf = (robot: Schemas['Robot']): { tone: Tone; word: string }[] => {
+const robotStatusBadges = (robot: ApiSchemas['Robot']): { tone: Tone; word: string }[] => {
   const here = robot.tasks.length
   const busy = [
     here && `${here} 个浏览器处理中`,
     robot.elsewhere && `${robot.elsewhere} 个浏览器正在处理其他支行的任务`,
   ]
-  const seen = robot.seen ? `，最近在线 ${moment(props.robots.now, robot.seen)}` : ''
+  const seen = robot.seen
+    ? `，最近在线 ${formatTimeWithDateIfNotToday(props.robots.now, robot.seen)}`
+    : ''
   if (here || robot.elsewhere)
     return busy.filter((word) => !!word).map((word) => ({ tone: 'info', word: `${word}` }))
   return robot.is_there ? [{ tone: 'ok', word: '空闲' }] : [{ tone: 'wait', word: `未运行${seen}` }]
 }
 
-const hasQuestion = (task: Schemas['RunningTask']) =>
+const isTaskAwaitingAnswer = (task: ApiSchemas['RunningTask']) =>
   props.robots.questions.some((question) => question.task.id === task.id)
-const activityOf = (task: Schemas['RunningTask']) =>
+const describeTaskActivity = (task: ApiSchemas['RunningTask']) =>
   task.state === 'stopping'
     ? '正在停止'
-    : hasQuestion(task)
+    : isTaskAwaitingAnswer(task)
       ? '待应答'
       : (task.doing?.says ?? '正在登录')
 
 const failed = ref('')
-const stop = async (task: number) => {
+const stopRobotTask = async (taskId: number) => {
   failed.value = ''
-  await stopTasks([task]).catch((refused: Error) => (failed.value = refused.message))
+  await stopTasks([taskId]).catch((refused: Error) => (failed.value = refused.message))
   emit('changed')
 }
 </script>
@@ -61,10 +69,10 @@ const stop = async (task: number) => {
     <article v-for="robot in robots.robots" :key="robot.name">
       <header>
         <h3 translate="no">{{ robot.name }}</h3>
-        <StatusBadge v-for="mark in badgesOf(robot)" :key="mark.word" :tone="mark.tone">{{
+        <StatusBadge v-for="mark in robotStatusBadges(robot)" :key="mark.word" :tone="mark.tone">{{
           mark.word
         }}</StatusBadge>
-        <span class="soft">{{ today(robot) }}</span>
+        <span class="soft">{{ describeTodaysWork(robot) }}</span>
         <span class="note" translate="no">{{ robot.version }}</span>
       </header>
       <ul v-if="robot.tasks.length">
@@ -81,11 +89,11 @@ const stop = async (task: number) => {
               <span class="num">{{ task.borrower ?? task.contract_no }}</span></RouterLink
             >
             <p class="doing" :title="task.doing?.says">
-              {{ activityOf(task) }}
+              {{ describeTaskActivity(task) }}
             </p>
             <p class="note">
-              已用时 {{ since(task.begun) }}
-              <button v-if="task.state === 'running'" type="button" @click="stop(task.id)">
+              已用时 {{ formatElapsedTime(task.begun) }}
+              <button v-if="task.state === 'running'" type="button" @click="stopRobotTask(task.id)">
                 停止该任务
               </button>
             </p>

@@ -9,34 +9,43 @@ import { useKeyboardShortcuts } from '../../common/keyboard'
 import { useLoad } from '../../common/use-load'
 import ListExportButtons from '../../common/ListExportButtons.vue'
 import { fetchAllPages, type ExportColumn } from '../../common/list-export'
-import { bank } from '../client'
-import { ROUND_STATES, TASK_TONES, moment, type RoundState, type Schemas } from './labels'
+import { bank } from '../api-client'
+import {
+  TASK_GROUP_BADGES,
+  TASK_TONES,
+  formatTimeWithDateIfNotToday,
+  type TaskGroupState,
+  type ApiSchemas,
+} from './labels'
 
 /**
- * The loans given to robots: one cell for each loan, and a list of their tasks, filtered by state.
+ * Shows the loans whose data robots collect: a chart with one cell for each loan, and a table of
+ * the loans' robot tasks. Clicking a state in the chart filters the table.
  */
-const props = defineProps<{ robots: Schemas['RobotsAtWork'] }>()
+const props = defineProps<{ robots: ApiSchemas['RobotsAtWork'] }>()
 const route = useRoute()
 const router = useRouter()
 const state = computed(() => {
-  const asked = route.query.state as RoundState
-  return asked in ROUND_STATES ? asked : null
+  const asked = route.query.state as TaskGroupState
+  return asked in TASK_GROUP_BADGES ? asked : null
 })
-const show = (chosen: string | null) =>
-  router.replace({ query: { ...route.query, state: chosen ?? undefined } })
+const setStateFilter = (newState: string | null) =>
+  router.replace({ query: { ...route.query, state: newState ?? undefined } })
 const counts = computed(() => props.robots.counts.map((c) => [c.state, c.n] as [string, number]))
 const all = computed(() => counts.value.reduce((sum, [, n]) => sum + n, 0))
 
-const ask = (before?: number) =>
+const fetchTaskGroups = (beforeId?: number) =>
   getDataOrThrow(
     bank.GET('/api/robots/rounds', {
-      params: { query: { state: state.value ?? undefined, before } },
+      params: { query: { state: state.value ?? undefined, before: beforeId } },
     }),
   )
-const { data, error, reload } = useLoad(() => ask())
-/** Reloads the list whenever the counts or the selected state change. */
+const { data, error, reload } = useLoad(() => fetchTaskGroups())
+/**
+ * Reloads the task list whenever the number of loans in any state, or the state filter, changes.
+ */
 watch([counts, state], () => void reload())
-const older = ref<Schemas['RobotRound'][]>([])
+const older = ref<ApiSchemas['RobotRound'][]>([])
 const hasMore = ref(false)
 watch(state, () => (older.value = []))
 watch(data, (now) => older.value.length || (hasMore.value = !!now?.has_more))
@@ -45,48 +54,48 @@ const rounds = computed(() => {
   const last = first.at(-1)?.round ?? 0
   return [...first, ...older.value.filter((round) => round.round < last)]
 })
-const more = async () => {
-  const next = await ask(rounds.value.at(-1)?.round)
+const loadOlderTaskGroups = async () => {
+  const next = await fetchTaskGroups(rounds.value.at(-1)?.round)
   older.value = [...older.value, ...next.rounds]
   hasMore.value = next.has_more
 }
 
 const cursor = ref(0)
-const move = (n: number) =>
-  (cursor.value = Math.max(0, Math.min(rounds.value.length - 1, cursor.value + n)))
-const open = () => {
+const moveRowCursor = (step: number) =>
+  (cursor.value = Math.max(0, Math.min(rounds.value.length - 1, cursor.value + step)))
+const openTaskAtCursor = () => {
   const tasks = rounds.value[cursor.value]?.tasks
   const task = tasks?.find((t) => t.state === 'stopped') ?? tasks?.[0]
   if (task) void router.push(`/robots/tasks/${task.id}`)
 }
 useKeyboardShortcuts({
-  j: () => move(1),
-  k: () => move(-1),
-  Enter: open,
-  Escape: () => void show(null),
+  j: () => moveRowCursor(1),
+  k: () => moveRowCursor(-1),
+  Enter: openTaskAtCursor,
+  Escape: () => void setStateFilter(null),
 })
 
 /** Formats the time of the latest activity in one loan's group of robot tasks. */
-const last = (round: Schemas['RobotRound']) => {
-  const times = round.tasks.map((t) => t.ended ?? t.begun ?? t.created).sort()
-  return moment(props.robots.now, times.at(-1)!)
+const formatLastActivityTime = (taskGroup: ApiSchemas['RobotRound']) => {
+  const times = taskGroup.tasks.map((t) => t.ended ?? t.begun ?? t.created).sort()
+  return formatTimeWithDateIfNotToday(props.robots.now, times.at(-1)!)
 }
-const why = (round: Schemas['RobotRound']) =>
-  round.tasks.find((t) => t.state === 'stopped' && t.why)?.why ??
-  round.tasks.find((t) => t.state === 'done' && t.why)?.why ??
-  round.tasks.find((t) => t.state === 'waiting' && t.why)?.why ??
+const taskGroupStatusReason = (taskGroup: ApiSchemas['RobotRound']) =>
+  taskGroup.tasks.find((t) => t.state === 'stopped' && t.why)?.why ??
+  taskGroup.tasks.find((t) => t.state === 'done' && t.why)?.why ??
+  taskGroup.tasks.find((t) => t.state === 'waiting' && t.why)?.why ??
   ''
 
-const COLUMNS: ExportColumn<Schemas['RobotRound']>[] = [
+const COLUMNS: ExportColumn<ApiSchemas['RobotRound']>[] = [
   ['借款人', (round) => round.tasks[0]?.borrower],
   ['合同号', (round) => round.contract_no],
   ['各系统', (round) => round.tasks.map((task) => `${task.name}：${task.label}`).join('；')],
-  ['说明', (round) => why(round)],
+  ['说明', (round) => taskGroupStatusReason(round)],
   ['发起日期', (round) => round.tasks[0]?.created, 'date'],
 ]
-const fetchAll = () =>
-  fetchAllPages<Schemas['RobotRound']>(async (last) => {
-    const page = await ask(last?.round)
+const fetchAllTaskGroups = () =>
+  fetchAllPages<ApiSchemas['RobotRound']>(async (last) => {
+    const page = await fetchTaskGroups(last?.round)
     return page.rounds
   })
 </script>
@@ -104,10 +113,10 @@ const fetchAll = () =>
       <StatusCountChart
         class="units"
         :counts="counts"
-        :states="ROUND_STATES"
+        :states="TASK_GROUP_BADGES"
         filter
         :model-value="state"
-        @update:model-value="show"
+        @update:model-value="setStateFilter"
       />
       <EmptyState v-if="error" kind="error" title="列表加载失败" :says="error">
         <el-button size="small" @click="reload">重试</el-button>
@@ -140,22 +149,26 @@ const fetchAll = () =>
                 ><span class="sr">{{ task.asks ? '待应答' : task.label }}</span></RouterLink
               >
             </td>
-            <td class="why soft" :title="why(round)">{{ why(round) }}</td>
-            <td class="right num soft">{{ last(round) }}</td>
+            <td class="why soft" :title="taskGroupStatusReason(round)">
+              {{ taskGroupStatusReason(round) }}
+            </td>
+            <td class="right num soft">{{ formatLastActivityTime(round) }}</td>
           </tr>
         </tbody>
       </table>
       <ListExportButtons
         v-if="rounds.length"
         name="采集任务"
-        :rows="fetchAll"
+        :rows="fetchAllTaskGroups"
         :columns="COLUMNS"
         class="in-panel"
         small
-        :filter="state ? ROUND_STATES[state].word : ''"
+        :filter="state ? TASK_GROUP_BADGES[state].word : ''"
       />
       <p v-else-if="data" class="note none">暂无该状态的贷款。</p>
-      <p v-if="hasMore" class="more"><el-button text @click="more">查看更早记录</el-button></p>
+      <p v-if="hasMore" class="more">
+        <el-button text @click="loadOlderTaskGroups">查看更早记录</el-button>
+      </p>
     </template>
   </section>
 </template>

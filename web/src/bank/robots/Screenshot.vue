@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { useScreenshot } from './screenshot'
+import { useScreenshot } from './screenshot-loader'
 
 /** A screenshot. A click shows it at full size. */
 const props = defineProps<{ src: string; alt: string }>()

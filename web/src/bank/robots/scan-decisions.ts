@@ -5,46 +5,55 @@ import {
   type UndoableRequest,
 } from '../../common/pending-actions'
 import { getDataOrThrow } from '../../common/client'
-import { bank } from '../client'
-import type { Schemas } from './labels'
+import { bank } from '../api-client'
+import type { ApiSchemas } from './labels'
 
-/** A decision on a scan has a ten-second undo period, during which the user sees the next scan. */
-type Paper = Schemas['RecognitionDetail']
+/** A scanned document with the fields that OCR read from it. */
+type ScanWithOcrResults = ApiSchemas['RecognitionDetail']
 export const LIST = '/robots/recognitions'
-export const pageOf = (paper: { id: number }): string => `${LIST}/${paper.id}`
+export const scanReviewPath = (scan: { id: number }): string => `${LIST}/${scan.id}`
 
-export const queueDecision = (
-  paper: Paper,
-  says: string,
+/**
+ * Confirms or discards a scan after a ten-second undo period, while the user sees the next scan.
+ */
+export const queueScanDecision = (
+  scan: ScanWithOcrResults,
+  actionLabel: string,
   verb: 'confirm' | 'drop',
   body: object,
 ): void => {
-  const { id, state, record } = paper
-  const act: UndoableRequest = {
-    says,
-    name: `${paper.label}，合同 ${paper.contract_no}`,
-    page: pageOf(paper),
+  const { id, state, record } = scan
+  const request: UndoableRequest = {
+    says: actionLabel,
+    name: `${scan.label}，合同 ${scan.contract_no}`,
+    page: scanReviewPath(scan),
     url: `/api/recognitions/${verb}`,
     body: { id, ...body },
     isPersonal: verb === 'confirm',
     before: { url: `/api/recognitions/${id}`, says: { state, record } },
   }
-  queueAction(act)
+  queueAction(request)
 }
 
-/** The user's input for a decision that was undone or refused. */
-export const previousInput = (
-  paper: Paper,
+/**
+ * Returns what the user had typed when confirming this scan, if the user then undid the
+ * confirmation or the server refused it.
+ */
+export const unsentScanInput = (
+  scan: ScanWithOcrResults,
 ): { fields?: Record<string, string>; reason?: string } => {
-  const act = undoneOrRefusedActions.get(pageOf(paper))
-  return act?.before.says.record === paper.record && act.isPersonal ? act.body : {}
+  const request = undoneOrRefusedActions.get(scanReviewPath(scan))
+  return request?.before.says.record === scan.record && request.isPersonal ? request.body : {}
 }
 
-/** Returns the page of the next open scan, skipping those whose decision has not been sent yet. */
-export const nextPage = async (): Promise<string> => {
+/**
+ * Returns the path of the next scan to confirm, or of the scan list if none is left. Scans that
+ * were decided but are still in their undo period are skipped.
+ */
+export const fetchNextScanReviewPath = async (): Promise<string> => {
   const list = await getDataOrThrow(bank.GET('/api/recognitions')).catch(() => undefined)
   const next = list?.recognitions.find(
-    (one) => one.state === 'open' && !hasPendingAction(pageOf(one)),
+    (one) => one.state === 'open' && !hasPendingAction(scanReviewPath(one)),
   )
-  return next ? pageOf(next) : LIST
+  return next ? scanReviewPath(next) : LIST
 }

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import StatusBadge from '../../common/StatusBadge.vue'
-import type { SealedPaper } from './seals'
+import type { DocumentSealingStatus } from './sealing'
 
 /** Shows whether a document has been sealed. */
-defineProps<{ paper?: SealedPaper }>()
+defineProps<{ paper?: DocumentSealingStatus }>()
 </script>
 
 <template>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, watch } from 'vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { useSeals } from './seals'
+import { useSealingStatus } from './sealing'
 
 /** Warns before a bulk submission how many suits are unsealed, and what that means. */
 const props = defineProps<{ references: string[] }>()
 
-const { data, suits, reload } = useSeals(() => undefined, 'once')
+const { data, suits, reload } = useSealingStatus(() => undefined, 'once')
 const n = computed(
   () => suits.value.filter((s) => s.unsealed && props.references.includes(s.reference)).length,
 )

@@ -3,99 +3,119 @@ import { computed, ref, watch } from 'vue'
 import { queueAction, hasPendingAction } from '../../common/pending-actions'
 import { getDataOrThrow } from '../../common/client'
 import { stripErrorCode } from '../../common/format'
-import { bank } from '../client'
-import { queueSubmission } from '../pending-submission'
+import { bank } from '../api-client'
+import { queueCourtSubmission } from '../queue-court-submission'
 import ActionButtons from '../ui/ActionButtons.vue'
 import DeadlineBadge from '../ui/DeadlineBadge.vue'
 import { sendAction } from '../ui/send-action'
-import type { Action, Files, Values } from '../ui/types'
-import SuitSeal from '../seals/SuitSeal.vue'
-import Changes from './Changes.vue'
-import DemandRow from './OpenItem.vue'
-import DryRun from './DryRun.vue'
-import { whenCosigned } from './cosigning'
-import type { DryRunResult, OpenItemData, Drafted, Page } from './types'
+import type { PageAction, FilesByField, Values } from '../ui/types'
+import SuitSealingPanel from '../seals/SuitSealingPanel.vue'
+import ChangesSinceDraft from './ChangesSinceDraft.vue'
+import IssueToResolveRow from './IssueToResolveRow.vue'
+import CourtDryRunResult from './CourtDryRunResult.vue'
+import { retryUntilCosigned } from './cosigning'
+import type { DryRunResponse, SuitIssueToResolve, DraftSuitResponse, SuitPageData } from './types'
 
 /**
- * The suit's open items and the actions that resolve them. The server supplies the content, and
- * this component sends each action to its endpoint.
+ * Shows what must be done next in a suit, with the buttons for doing it. The server supplies the
+ * texts and actions, and this component sends each action to the right endpoint.
  */
-const props = defineProps<{ page: Page }>()
+const props = defineProps<{ page: SuitPageData }>()
 const emit = defineEmits<{ done: [reference?: string] }>()
 
 const id = computed(() => props.page.reference || props.page.id)
 const here = computed(() => `/suits/${id.value}`)
 const isDrafting = ref(false)
-const checked = ref<DryRunResult>()
+const checked = ref<DryRunResponse>()
 /**
- * The last action's result. It is shown here, because a resolved item and its form may disappear.
+ * The result message of the last action. It is shown for the whole panel, because the action may
+ * remove the item whose button started it.
  */
-const said = ref('')
-watch(id, () => (said.value = ''))
+const statusMessage = ref('')
+watch(id, () => (statusMessage.value = ''))
 watch(
   () => props.page.version,
   () => (checked.value = undefined),
 )
 
-const draft = async (act: Action) => {
+const draftSuit = async (action: PageAction) => {
   const url = `/api${here.value}/draft`
   isDrafting.value = true
-  const result = await whenCosigned(props.page.id, () => sendAction<Drafted>(url, act)).finally(
-    () => (isDrafting.value = false),
-  )
+  const result = await retryUntilCosigned(props.page.id, () =>
+    sendAction<DraftSuitResponse>(url, action),
+  ).finally(() => (isDrafting.value = false))
   if (result.outcome !== 'drafted')
     throw new Error(stripErrorCode(result.why) || '未能起草，原因见上方提示')
   return result.reference
 }
-const check = async () => {
+const runCourtDryRun = async () => {
   const params = { path: { id: id.value } }
   checked.value = await getDataOrThrow(bank.POST('/api/suits/{id}/check', { params, body: {} }))
 }
 
 /**
- * Files, returns or drops the suit. These are irreversible, so they get a ten-second undo period.
+ * Files the suit, returns it to its drafter, or abandons it. These actions are irreversible, so
+ * they are sent only after a ten-second undo period.
  */
-const decide = (act: Action, reason = '') => {
+const queueSuitDecision = (action: PageAction, reason = '') => {
   const { borrower, state, version, filed } = props.page
   const about = {
     name: borrower ?? id.value,
     page: here.value,
     before: { url: `/api${here.value}`, says: { state, version, filed: filed ?? null } },
   }
-  if (act.key === 'file') return queueSubmission({ references: [id.value] }, about)
+  if (action.key === 'file') return queueCourtSubmission({ references: [id.value] }, about)
   const lines = reason.trim().replace(/\s*\n\s*/g, '\n')
   if (new Blob([lines]).size > 500) throw new Error('最多 166 个字：请精简内容。')
   if (hasPendingAction(here.value)) return
-  const body = { act: act.key, version, reason: lines }
-  queueAction({ ...about, says: act.name, url: `/api${here.value}/review`, body, isPersonal: true })
+  const body = { act: action.key, version, reason: lines }
+  queueAction({
+    ...about,
+    says: action.name,
+    url: `/api${here.value}/review`,
+    body,
+    isPersonal: true,
+  })
 }
 
 const ANSWERS = ['explain', 'mended', 'again', 'end', 'undo']
-const answer = (act: Action, values?: Values) =>
-  sendAction(`/api${here.value}/answers`, act, values)
+const postAnswerToIssue = (action: PageAction, values?: Values) =>
+  sendAction(`/api${here.value}/answers`, action, values)
 /**
  * Saves an edit of the suit. If the edit was started from a reviewer's or court's request for a
  * change, that request is also marked as answered.
  */
-const edit = async (act: Action, values: Values, files: Files, demand?: OpenItemData) => {
-  const { says } = await sendAction(`/api${here.value}/events`, act, values, files)
-  said.value = says ?? ''
-  const mended = demand?.acts.find((one) => one.key === 'mended')
-  if (mended) await answer(mended).catch(() => undefined) // fails if no document changed
+const saveSuitEdit = async (
+  action: PageAction,
+  values: Values,
+  files: FilesByField,
+  issue?: SuitIssueToResolve,
+) => {
+  const { says } = await sendAction(`/api${here.value}/events`, action, values, files)
+  statusMessage.value = says ?? ''
+  const markFixedAction = issue?.acts.find((one) => one.key === 'mended')
+  // The server refuses this answer if the edit changed no document, and that refusal is ignored.
+  if (markFixedAction) await postAnswerToIssue(markFixedAction).catch(() => undefined)
 }
 
-const run = async (act: Action, values: Values, files: Files, demand?: OpenItemData) => {
-  const event = act.event ?? act.key
+const dispatchSuitAction = async (
+  action: PageAction,
+  values: Values,
+  files: FilesByField,
+  issue?: SuitIssueToResolve,
+) => {
+  const event = action.event ?? action.key
   let reference: string | undefined
-  said.value = ''
-  if (['file', 'return', 'drop'].includes(event)) return decide(act, values.reason)
+  statusMessage.value = ''
+  if (['file', 'return', 'drop'].includes(event)) return queueSuitDecision(action, values.reason)
   try {
-    if (event === 'draft') reference = await draft(act)
-    else if (event === 'check') await check()
-    else if (ANSWERS.includes(event)) await answer(act, values)
-    else await edit(act, values, files, demand)
+    if (event === 'draft') reference = await draftSuit(action)
+    else if (event === 'check') await runCourtDryRun()
+    else if (ANSWERS.includes(event)) await postAnswerToIssue(action, values)
+    else await saveSuitEdit(action, values, files, issue)
   } finally {
-    // Reload after a refusal too, because its cause may be records that are newer than this page.
+    // Make the parent reload even if the server refused the action, because the cause may be
+    // records that are newer than this page.
     emit('done', reference)
   }
   return ''
@@ -111,27 +131,27 @@ const run = async (act: Action, values: Values, files: Files, demand?: OpenItemD
       <p v-if="page.clerk_says" class="clerk">法院意见：{{ page.clerk_says }}</p>
     </div>
     <ol v-if="page.now.demands.length" class="demands">
-      <DemandRow
+      <IssueToResolveRow
         v-for="(demand, i) in page.now.demands"
         :key="demand.key"
         :demand="demand"
         :number="i + 1"
-        :run="(act, values, files) => run(act, values, files, demand)"
+        :run="(act, values, files) => dispatchSuitAction(act, values, files, demand)"
       />
     </ol>
-    <Changes
+    <ChangesSinceDraft
       v-if="page.now.changes.length"
       :changes="page.now.changes"
       :records="page.new_records"
     />
     <p v-if="page.now.fixed.length" class="note">无需处理：{{ page.now.fixed.join('；') }}。</p>
-    <SuitSeal
+    <SuitSealingPanel
       v-if="page.now.may_seal"
       :key="page.version"
       :reference="page.reference"
       @done="emit('done')"
     />
-    <p v-if="said" class="soft" role="status">{{ said }}</p>
+    <p v-if="statusMessage" class="soft" role="status">{{ statusMessage }}</p>
     <p v-if="hasPendingAction(here)" class="soft">已确认，即将发出。</p>
     <p v-if="isDrafting" class="soft" role="status">正在整理证据并等待法院共签，通常需要数秒。</p>
     <ActionButtons
@@ -139,9 +159,9 @@ const run = async (act: Action, values: Values, files: Files, demand?: OpenItemD
       v-show="!hasPendingAction(here)"
       :key="id"
       :acts="page.now.acts"
-      :run="run"
+      :run="dispatchSuitAction"
     />
-    <DryRun v-if="checked && !page.changes" :checked="checked" />
+    <CourtDryRunResult v-if="checked && !page.changes" :checked="checked" />
   </section>
 </template>
 

@@ -5,15 +5,15 @@ import StatusBadge from '../../common/StatusBadge.vue'
 import CourtDocument from '../../common/CourtDocument.vue'
 import { formatYuan } from '../../common/format'
 import type { ClickedDocumentFact } from '../../common/court-document'
-import SaveArchive from './SaveArchive.vue'
+import DownloadArchiveButton from './DownloadArchiveButton.vue'
 import SealBadge from '../seals/SealBadge.vue'
-import { sealedUrl, useSuitSeals } from '../seals/seals'
-import { originOf } from './figures'
-import { titleOf, type SuitEdit, type Page, type Papers } from './types'
+import { sealedDocumentUrl, useDocumentSealLookup } from '../seals/sealing'
+import { traceFigureOrigin } from './figure-origin'
+import { courtDocumentTitle, type SuitEdit, type SuitPageData, type SuitDocuments } from './types'
 
 const LIST = 'evidence-list.pdf'
 /** The documents tab. Clicking a figure in a document shows where the figure comes from. */
-const props = defineProps<{ page: Page; papers?: Papers; story?: SuitEdit[] }>()
+const props = defineProps<{ page: SuitPageData; papers?: SuitDocuments; story?: SuitEdit[] }>()
 
 const chosen = ref('complaint.pdf')
 /** The documents to show. The evidence list appears only once the suit is drafted. */
@@ -22,26 +22,26 @@ const list = computed(
 )
 const paper = computed(() => list.value.find((p) => p.name === chosen.value) ?? list.value[0])
 const figure = ref<ClickedDocumentFact>()
-const sealOf = useSuitSeals(() => props.page)
+const sealOf = useDocumentSealLookup(() => props.page)
 const seal = computed(() => paper.value && sealOf(paper.value.name))
 watch(chosen, () => (figure.value = undefined))
 const origin = computed(
-  () => figure.value && originOf(figure.value, props.page, props.papers?.sources ?? {}),
+  () => figure.value && traceFigureOrigin(figure.value, props.page, props.papers?.sources ?? {}),
 )
 /**
  * The complaint's rows to highlight, such as B8: rows with a warning from the pre-suit check or
  * with a manual edit.
  */
-const marked = computed(() => [
+const highlightedRows = computed(() => [
   ...props.page.findings.map((finding) => finding.place),
-  ...(props.story ?? []).flatMap((mended) => mended.row || []),
+  ...(props.story ?? []).flatMap((edit) => edit.row || []),
 ])
 const id = computed(() => props.page.reference || props.page.id)
-const amountOr = (text: string) => (/^\d+\.\d\d$/.test(text) ? formatYuan(text) : text)
-const fileUrl = (name: string) => `/api/suits/${id.value}/papers/${name}`
-const original = (record: string) => `/api/suits/${id.value}/evidence/${record}`
-const itemOf = (number: number) => props.page.evidence[number - 1]
-const nameOf = (number: number) =>
+const formatAsYuanIfAmount = (text: string) => (/^\d+\.\d\d$/.test(text) ? formatYuan(text) : text)
+const suitDocumentUrl = (name: string) => `/api/suits/${id.value}/papers/${name}`
+const evidenceOriginalUrl = (recordId: string) => `/api/suits/${id.value}/evidence/${recordId}`
+const evidenceItemByNumber = (number: number) => props.page.evidence[number - 1]
+const evidenceNameByNumber = (number: number) =>
   list.value.find((p) => p.name === LIST)?.paper.rows[number - 1]?.cells[1] ?? ''
 </script>
 
@@ -63,7 +63,7 @@ const nameOf = (number: number) =>
         :aria-current="p.name === paper.name"
         @click="chosen = p.name"
       >
-        {{ titleOf(p.paper) }}
+        {{ courtDocumentTitle(p.paper) }}
         <SealBadge class="word" :paper="sealOf(p.name)" />
       </button>
       <p class="note">
@@ -74,25 +74,25 @@ const nameOf = (number: number) =>
     <div class="panel shown">
       <div class="tools no-print">
         <span v-if="seal?.how" class="sealed note"
-          ><a :href="sealedUrl(page.reference!, seal)" target="_blank" rel="noopener"
+          ><a :href="sealedDocumentUrl(page.reference!, seal)" target="_blank" rel="noopener"
             >查看盖章件<span class="sr">（新窗口）</span></a
           >&ensp;{{ seal.how }}</span
         >
-        <SaveArchive v-if="page.reference" :reference="page.reference" />
+        <DownloadArchiveButton v-if="page.reference" :reference="page.reference" />
         <a
           v-if="paper.name === 'complaint.pdf'"
-          :href="fileUrl('complaint.docx')"
+          :href="suitDocumentUrl('complaint.docx')"
           :download="`起诉状-${page.reference || '预览'}.docx`"
           >下载 Word 版</a
         >
-        <a :href="fileUrl(paper.name)" target="_blank" rel="noopener"
-          >打开 PDF<span class="sr">：{{ titleOf(paper.paper) }}（新窗口）</span></a
+        <a :href="suitDocumentUrl(paper.name)" target="_blank" rel="noopener"
+          >打开 PDF<span class="sr">：{{ courtDocumentTitle(paper.paper) }}（新窗口）</span></a
         >
       </div>
       <CourtDocument
         :paper="paper.paper"
         :active="figure?.sources"
-        :marked="marked"
+        :marked="highlightedRows"
         @pick="figure = $event"
       />
     </div>
@@ -110,7 +110,9 @@ const nameOf = (number: number) =>
           <ol>
             <li v-for="source in origin.sources" :key="source.id + source.label">
               <p>
-                <b>{{ source.record }}</b><span class="num">{{ amountOr(source.value) }}</span>
+                <b>{{ source.record }}</b><span class="num">{{
+                  formatAsYuanIfAmount(source.value)
+                }}</span>
               </p>
               <p class="note">
                 {{ source.system }}，{{ source.label }}，{{
@@ -118,17 +120,22 @@ const nameOf = (number: number) =>
                 }}
               </p>
             </li>
-            <li v-if="origin.says">{{ origin.says }}</li>
+            <li v-if="origin.fallbackText">{{ origin.fallbackText }}</li>
           </ol>
           <template v-if="figure.evidence.length">
             <h3>证据</h3>
             <ol>
               <li v-for="number in figure.evidence" :key="number" class="proof">
-                <a :href="original(itemOf(number)?.id ?? '')" target="_blank" rel="noopener"
-                  >证据 {{ number }}&emsp;{{ nameOf(number) }}</a
-                ><StatusBadge :tone="itemOf(number)?.is_intact ? 'ok' : 'bad'" plain>{{
-                  itemOf(number)?.check
-                }}</StatusBadge>
+                <a
+                  :href="evidenceOriginalUrl(evidenceItemByNumber(number)?.id ?? '')"
+                  target="_blank"
+                  rel="noopener"
+                  >证据 {{ number }}&emsp;{{ evidenceNameByNumber(number) }}</a
+                ><StatusBadge
+                  :tone="evidenceItemByNumber(number)?.is_intact ? 'ok' : 'bad'"
+                  plain
+                  >{{ evidenceItemByNumber(number)?.check }}</StatusBadge
+                >
               </li>
             </ol>
           </template>

@@ -12,24 +12,24 @@ import {
 } from '../../common/recording-time'
 import { longDate, monthDay } from '../../common/format'
 import { session } from '../../common/session'
-import { bank } from '../client'
+import { bank } from '../api-client'
 import ActionButtons from '../ui/ActionButtons.vue'
-import type { EditSuit } from './editing'
-import type { Facts, Page, Papers } from './types'
+import type { SuitEditHandler } from './edit-helpers'
+import type { EditableSuitFacts, SuitPageData, SuitDocuments } from './types'
 
 /**
  * The evidence tab: what each item proves, its event date and recording delay, and whether it still
  * matches its record.
  */
 const props = defineProps<{
-  page: Page
-  papers?: Papers
-  mendable?: Facts['items']
-  run: EditSuit
+  page: SuitPageData
+  papers?: SuitDocuments
+  editableItems?: EditableSuitFacts['items']
+  run: SuitEditHandler
 }>()
 
 /** The parts of the claim that each kind of evidence supports. */
-const USES: Record<string, string> = {
+const CLAIM_PARTS_BY_KIND: Record<string, string> = {
   identity: '当事人',
   check: '当事人',
   contract: '本金 利息 罚息 复利',
@@ -49,19 +49,22 @@ const USES: Record<string, string> = {
 const list = computed(
   () => props.papers?.papers.find((p) => p.name === 'evidence-list.pdf')?.paper.rows ?? [],
 )
-/** A record may have several originals, such as a notice and its receipt. */
-const fileOf = ({ id, file = 1 }: { id: string; file?: number }) =>
+/**
+ * Identifies one original file of a record. A record may have several, such as a notice and its
+ * delivery receipt.
+ */
+const originalFileId = ({ id, file = 1 }: { id: string; file?: number }) =>
   file > 1 ? `${id}?file=${file}` : id
 const again = ref<Record<string, { check: string; is_intact: boolean }>>()
 const items = computed(() =>
   (props.page.reference ? props.page.evidence : []).map((item, i) => ({
     ...item,
-    ...props.mendable?.[i],
+    ...props.editableItems?.[i],
     words: item.fixing && recordingDelayBadge(item.fixing),
     number: i + 1,
     name: list.value[i]?.cells[1] ?? item.kind,
     proves: list.value[i]?.cells[3] ?? '',
-    ...again.value?.[fileOf(item)],
+    ...again.value?.[originalFileId(item)],
   })),
 )
 const wrong = computed(() => items.value.filter((item) => !item.is_intact))
@@ -78,7 +81,7 @@ const axis = computed(() =>
 
 const isVerifying = ref(false)
 const error = ref('')
-const verify = async () => {
+const reverifyEvidence = async () => {
   isVerifying.value = true
   error.value = ''
   try {
@@ -86,13 +89,14 @@ const verify = async () => {
     const { evidence } = await getDataOrThrow(
       bank.POST('/api/suits/{id}/verify', { params: { path }, body: {} }),
     )
-    again.value = Object.fromEntries(evidence.map((item) => [fileOf(item), item]))
+    again.value = Object.fromEntries(evidence.map((item) => [originalFileId(item), item]))
   } catch (refused) {
     error.value = (refused as Error).message
   }
   isVerifying.value = false
 }
-const original = (file: string) => `/api/suits/${props.page.reference}/evidence/${file}`
+const evidenceOriginalUrl = (fileId: string) =>
+  `/api/suits/${props.page.reference}/evidence/${fileId}`
 </script>
 
 <template>
@@ -117,7 +121,7 @@ const original = (file: string) => `/api/suits/${props.page.reference}/evidence/
           >{{ again ? '已重新核验。' : `起草时核验，${monthDay(page.suit?.date ?? '')}。`
           }}{{ late ? '延迟存证的情况对法院和被告均可见。' : '' }}
         </span>
-        <el-button class="no-print" size="small" :loading="isVerifying" @click="verify"
+        <el-button class="no-print" size="small" :loading="isVerifying" @click="reverifyEvidence"
           >重新核验</el-button
         >
       </div>
@@ -139,16 +143,18 @@ const original = (file: string) => `/api/suits/${props.page.reference}/evidence/
             <tr>
               <td class="right num">{{ item.number }}</td>
               <td>
-                <a :href="original(fileOf(item))" target="_blank" rel="noopener">{{
-                  item.name
-                }}</a><br /><span class="note"
+                <a
+                  :href="evidenceOriginalUrl(originalFileId(item))"
+                  target="_blank"
+                  rel="noopener"
+                  >{{ item.name }}</a><br /><span class="note"
                   >{{ item.source }}，{{ item.pages }} 页{{
                     item.records ? `，依据 ${item.records} 条记录` : ''
                   }}</span
                 >
               </td>
               <td class="soft proves">{{ item.proves }}</td>
-              <td class="soft uses">{{ USES[item.kind] ?? '' }}</td>
+              <td class="soft uses">{{ CLAIM_PARTS_BY_KIND[item.kind] ?? '' }}</td>
               <td class="nowrap">
                 <template v-if="item.fixing?.basis">为起诉制作</template>
                 <template v-else-if="item.fixing?.happened">{{

@@ -5,22 +5,22 @@ import StatusBadge from '../../common/StatusBadge.vue'
 import { getDataOrThrow } from '../../common/client'
 import { longDate, formatYuan } from '../../common/format'
 import { useLoad } from '../../common/use-load'
-import { bank } from '../client'
+import { bank } from '../api-client'
 import ActionButtons from '../ui/ActionButtons.vue'
 import DeadlineBadge from '../ui/DeadlineBadge.vue'
 import EventHistory from '../ui/EventHistory.vue'
 import { sendAction } from '../ui/send-action'
-import type { Action, Values } from '../ui/types'
+import type { PageAction, Values } from '../ui/types'
 
 /**
  * The settlement tab (和解): the pending offer, the agreed plan with its payments, and the history.
  */
-const props = defineProps<{ loan: string; seen?: unknown }>()
+const props = defineProps<{ loan: string; reloadTrigger?: unknown }>()
 const emit = defineEmits<{ changed: [] }>()
 const { data, error, reload } = useLoad(() =>
   getDataOrThrow(bank.GET('/api/settlements/{id}', { params: { path: { id: props.loan } } })),
 )
-watch(() => props.seen, reload)
+watch(() => props.reloadTrigger, reload)
 
 const plans = computed(() => {
   const { offer, agreed } = data.value?.terms ?? {}
@@ -32,14 +32,14 @@ const plans = computed(() => {
   ]
 })
 const isRunning = computed(() => ['agreed', 'changing'].includes(data.value?.terms.state ?? ''))
-const send = (act: Action, values: Values) =>
-  sendAction<{ plan?: { says: string } }>(`/api/settlements/${props.loan}/events`, act, values)
-const preview = async (act: Action, values: Values) =>
-  `${(await send({ ...act, event: 'preview' }, values)).plan!.says}。`
-const run = async (act: Action, values: Values) => {
-  await send(act, values)
+const postSettlementAction = (action: PageAction, values: Values) =>
+  sendAction<{ plan?: { says: string } }>(`/api/settlements/${props.loan}/events`, action, values)
+const previewRepaymentPlan = async (action: PageAction, values: Values) =>
+  `${(await postSettlementAction({ ...action, event: 'preview' }, values)).plan!.says}。`
+const runSettlementAction = async (action: PageAction, values: Values) => {
+  await postSettlementAction(action, values)
   await reload()
-  if (act.key === 'agree') emit('changed')
+  if (action.key === 'agree') emit('changed')
 }
 </script>
 
@@ -66,7 +66,11 @@ const run = async (act: Action, values: Values) => {
           <p>{{ data.next }}</p>
           <p v-if="data.claims" class="urgent">{{ data.claims }}</p>
           <p v-if="data.is_doubtful" class="urgent">该笔贷款的记录存在疑点：请先核对欠款计算。</p>
-          <ActionButtons :acts="data.acts" :run="run" :preview="preview" />
+          <ActionButtons
+            :acts="data.acts"
+            :run="runSettlementAction"
+            :preview="previewRepaymentPlan"
+          />
         </div>
       </section>
       <section v-for="plan in plans" :key="plan.title" class="panel" :aria-label="plan.title">

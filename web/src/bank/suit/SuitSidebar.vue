@@ -1,27 +1,29 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { longDate } from '../../common/format'
-import { defendantLabel } from './editing'
-import { timelineOf } from './timeline'
-import { nameOf, type Defendant, type SuitEdit, type Page } from './types'
+import { defendantLabel } from './edit-helpers'
+import { buildTimeline } from './timeline'
+import { defendantName, type Defendant, type SuitEdit, type SuitPageData } from './types'
 
 /**
- * The suit's side panel: the parties, and the history of the loan, the bank's steps and the
- * court's.
+ * The side panel of a suit's page. It lists the parties, and a timeline of the loan's events and of
+ * the steps taken by the bank and the court.
  */
-const props = defineProps<{ page: Page; story?: SuitEdit[]; hasParties: boolean }>()
+const props = defineProps<{ page: SuitPageData; story?: SuitEdit[]; hasParties: boolean }>()
 
 const ROLES = { borrower: '借款人', guarantor: '保证人', owner: '担保物所有人' }
 const KINDS = { person: '自然人', firm: '企业', trader: '个体工商户' }
-const labelOf = (i: number) => defendantLabel(i, props.page.suit?.defendants?.length ?? 0)
-const headOf = (d: Defendant) => {
+const defendantLabelAt = (index: number) =>
+  defendantLabel(index, props.page.suit?.defendants?.length ?? 0)
+const describeLegalRepresentative = (d: Defendant) => {
   const head = d.head?.name ?? (d.name ? d.operator?.name : undefined)
   return head ? `\u3000${d.kind === 'trader' ? '经营者' : '法定代表人'} ${head}` : ''
 }
-const phoneOf = (d: Defendant) => d.phone ?? d.head?.phone ?? d.operator?.phone
-const roleOf = (d: Defendant) => (d.guarantee?.mode === 'joint' ? '连带责任保证人' : ROLES[d.role])
+const defendantPhone = (d: Defendant) => d.phone ?? d.head?.phone ?? d.operator?.phone
+const defendantRoleLabel = (d: Defendant) =>
+  d.guarantee?.mode === 'joint' ? '连带责任保证人' : ROLES[d.role]
 
-const mendings = computed(() =>
+const editEvents = computed(() =>
   (props.story ?? []).map(({ at, name, by }) => ({
     at,
     what: `修改${name}`,
@@ -29,7 +31,7 @@ const mendings = computed(() =>
     tone: '' as const,
   })),
 )
-const events = computed(() => timelineOf([...props.page.history, ...mendings.value]))
+const events = computed(() => buildTimeline([...props.page.history, ...editEvents.value]))
 </script>
 
 <template>
@@ -44,12 +46,14 @@ const events = computed(() => timelineOf([...props.page.history, ...mendings.val
         </div>
       </div>
       <div v-for="(d, i) in page.suit?.defendants" :key="i" class="party">
-        <span class="role">{{ labelOf(i) }}</span>
+        <span class="role">{{ defendantLabelAt(i) }}</span>
         <div>
-          <b>{{ nameOf(d) }}</b>
-          <p>{{ KINDS[d.kind] }}，{{ roleOf(d) }}{{ headOf(d) }}</p>
+          <b>{{ defendantName(d) }}</b>
+          <p>
+            {{ KINDS[d.kind] }}，{{ defendantRoleLabel(d) }}{{ describeLegalRepresentative(d) }}
+          </p>
           <p v-if="d.address ?? d.operator?.address">{{ d.address ?? d.operator?.address }}</p>
-          <p v-if="phoneOf(d)" class="num">{{ phoneOf(d) }}</p>
+          <p v-if="defendantPhone(d)" class="num">{{ defendantPhone(d) }}</p>
         </div>
       </div>
       <p v-if="!page.suit" class="nobody note">现有记录不足以确定被告。</p>

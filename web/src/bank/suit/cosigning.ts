@@ -7,21 +7,21 @@ import { reactive } from 'vue'
 const waiting = reactive(new Set<string>())
 const PAUSE_MS = 2000
 
-export const awaitsCosigning = (id: string): boolean => waiting.has(id)
+export const isDraftAwaitingCosignatures = (loanId: string): boolean => waiting.has(loanId)
 
 /** Repeats a request for as long as the response says that it is waiting for cosignatures. */
-export const whenCosigned = async <Answer extends { waits?: boolean }>(
-  id: string,
-  ask: () => Promise<Answer>,
+export const retryUntilCosigned = async <Answer extends { waits?: boolean }>(
+  waitKey: string,
+  request: () => Promise<Answer>,
 ): Promise<Answer> => {
   try {
     for (;;) {
-      const answer = await ask()
+      const answer = await request()
       if (!answer.waits) return answer
-      waiting.add(id)
+      waiting.add(waitKey)
       await new Promise((wake) => setTimeout(wake, PAUSE_MS))
     }
   } finally {
-    waiting.delete(id)
+    waiting.delete(waitKey)
   }
 }

@@ -2,29 +2,29 @@ import type { components, paths } from '../../api/bank'
 import { splitCellIntoSegments, type CourtDocumentData } from '../../common/court-document'
 import type { Tone } from '../../common/StatusBadge.vue'
 
-type Schemas = components['schemas']
-export type Page = Schemas['SuitPage']
-export type ScreeningResult = Schemas['Finding']
-export type OpenItemData = Schemas['Demand']
-type Answer<Verb extends 'check' | 'draft'> =
+type ApiSchemas = components['schemas']
+export type SuitPageData = ApiSchemas['SuitPage']
+export type ScreeningResult = ApiSchemas['Finding']
+export type SuitIssueToResolve = ApiSchemas['Demand']
+type SuitEndpointResponse<Verb extends 'check' | 'draft'> =
   paths[`/api/suits/{id}/${Verb}`]['post']['responses'][200]['content']['application/json']
-export type DryRunResult = Answer<'check'>
-export type Drafted = Answer<'draft'>
-export type Evidence = Schemas['SuitEvidence']
-export type SuitText = Schemas['SuitText']
-export type Defendant = Schemas['SuitDefendant']
-export type Facts = Schemas['SuitFacts']
-export type Sheet = Schemas['FactSheet']
-export type SuitEdit = Schemas['Mended']
-export type CustomTextSection = Schemas['OwnPart']
-export type FigureSource = Schemas['FigureSource']
-export type Step = Schemas['ClaimResult']['steps'][number]
-export interface Papers {
+export type DryRunResponse = SuitEndpointResponse<'check'>
+export type DraftSuitResponse = SuitEndpointResponse<'draft'>
+export type SuitEvidenceItem = ApiSchemas['SuitEvidence']
+export type SuitContent = ApiSchemas['SuitText']
+export type Defendant = ApiSchemas['SuitDefendant']
+export type EditableSuitFacts = ApiSchemas['SuitFacts']
+export type SuitFactSection = ApiSchemas['FactSheet']
+export type SuitEdit = ApiSchemas['Mended']
+export type DrafterTextSection = ApiSchemas['OwnPart']
+export type DocumentFigureSource = ApiSchemas['FigureSource']
+export type ClaimCalculationStep = ApiSchemas['ClaimResult']['steps'][number]
+export interface SuitDocuments {
   papers: { name: string; paper: CourtDocumentData }[]
-  sources: Record<string, FigureSource>
+  sources: Record<string, DocumentFigureSource>
 }
 
-export const STATES: Record<Page['state'], Tone> = {
+export const STATES: Record<SuitPageData['state'], Tone> = {
   none: 'wait',
   drafted: 'warn',
   approved: 'ok',
@@ -34,16 +34,16 @@ export const STATES: Record<Page['state'], Tone> = {
 
 const AGENT_NAME = /^\/plaintiff\/agents\/\d+\/name$/
 /**
- * Returns a court document's title, which is in the first row for a letter or the complaint. Each
- * agent has a separate power of attorney, whose title therefore includes the agent's name.
+ * Returns a court document's title. A letter or the complaint has its title in the first row. The
+ * title of a power of attorney also names its agent, because each agent has a separate one.
  */
-export const titleOf = (paper: CourtDocumentData): string => {
-  const row = paper.rows[0]
+export const courtDocumentTitle = (doc: CourtDocumentData): string => {
+  const row = doc.rows[0]
   const first = row?.cells ?? []
-  const title = paper.title || (first[0] === 'T1' ? first[2] : first[0]) || ''
+  const title = doc.title || (first[0] === 'T1' ? first[2] : first[0]) || ''
   const agent =
     row && splitCellIntoSegments(row, 1).find((piece) => AGENT_NAME.test(piece.sources ?? ''))?.text
   return agent ? `${title}（${agent}）` : title
 }
 
-export const nameOf = (d: Defendant): string => d.name ?? d.operator?.name ?? ''
+export const defendantName = (d: Defendant): string => d.name ?? d.operator?.name ?? ''

@@ -1,28 +1,30 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import WriteNotice from '../notices/WriteNotice.vue'
-import { LINK_MOST } from '../notices/letters'
-import type { RobotCollectionRequest } from '../robots/collecting'
+import DraftLetterButton from '../notices/DraftLetterButton.vue'
+import { MAX_LOANS_PER_LINK } from '../notices/letters'
+import type { RobotCollectionRequest } from '../robots/collection-request'
 import { drafting } from './drafting'
-import { sumText, type Loan } from './rows'
+import { describeAmountTotal, type ListedLoan } from './rows'
 
 /**
- * The bulk action bar for the selected loans, followed by each loan's result. `stopped` counts the
- * loans that screening blocks, which can get letters but no draft.
+ * The bar with bulk actions for the selected loans. After drafting, it lists each loan's result.
+ * `stopped` is the number of selected loans that failed screening and so cannot be drafted.
  */
 const props = defineProps<{
-  chosen: Loan[]
+  chosen: ListedLoan[]
   hidden: number
   stopped: number
   robots: RobotCollectionRequest
 }>()
 defineEmits<{ draft: []; collect: []; clear: [] }>()
 
-const sum = computed(() => sumText(props.chosen.map((loan) => (loan.owed ?? loan).total)))
+const sum = computed(() =>
+  describeAmountTotal(props.chosen.map((loan) => (loan.owed ?? loan).total)),
+)
 const done = computed(() => drafting.results.filter((row) => row.outcome === 'drafted').length)
 const failed = computed(() => drafting.results.filter((row) => row.outcome !== 'drafted'))
-const close = () => (drafting.results = [])
+const clearDraftingResults = () => (drafting.results = [])
 </script>
 
 <template>
@@ -47,7 +49,7 @@ const close = () => (drafting.results = [])
           >；<b class="num">{{ failed.length }}</b> 件未生成</template
         ></span
       >
-      <el-button text @click="close">收起</el-button>
+      <el-button text @click="clearDraftingResults">收起</el-button>
     </template>
     <ul v-if="drafting.results.length" tabindex="0" aria-label="各件结果">
       <li
@@ -68,13 +70,13 @@ const close = () => (drafting.results = [])
     </ul>
   </section>
   <section
-    v-else-if="robots.said.value"
+    v-else-if="robots.statusMessage.value"
     class="bulk run no-print"
     aria-label="发起机器人采集"
     aria-live="polite"
   >
-    <span>{{ robots.said.value }} <RouterLink to="/robots">查看采集任务</RouterLink></span>
-    <el-button text @click="robots.close">收起</el-button>
+    <span>{{ robots.statusMessage.value }} <RouterLink to="/robots">查看采集任务</RouterLink></span>
+    <el-button text @click="robots.clearOutcome">收起</el-button>
     <ul v-if="robots.refused.value.length" tabindex="0" aria-label="未能提交的合同">
       <li v-for="row in robots.refused.value" :key="row.contract_no">
         <StatusBadge tone="bad" plain>{{ row.contract_no }}</StatusBadge><span>{{ row.why }}</span>
@@ -91,8 +93,11 @@ const close = () => (drafting.results = [])
     <el-button type="primary" :disabled="stopped === chosen.length" @click="$emit('draft')"
       >生成起诉材料</el-button
     >
-    <WriteNotice v-if="chosen.length <= LINK_MOST" :loans="chosen.map((loan) => loan.id)" />
-    <span v-else class="note">起草通知每次最多 {{ LINK_MOST }} 件</span>
+    <DraftLetterButton
+      v-if="chosen.length <= MAX_LOANS_PER_LINK"
+      :loans="chosen.map((loan) => loan.id)"
+    />
+    <span v-else class="note">起草通知每次最多 {{ MAX_LOANS_PER_LINK }} 件</span>
     <el-button :loading="robots.isSending.value" @click="$emit('collect')"
       >发起机器人采集</el-button
     >

@@ -1,4 +1,7 @@
-/** Each variant character with its usual form. A test compares it with src/base/name_variant.c. */
+/**
+ * Pairs of Chinese characters: a variant used in names, followed by its standard form. A test
+ * compares this list with src/base/name_variant.c.
+ */
 const PAIRS = `
 𠮷吉 髙高 﨑崎 嵜崎 峯峰 羣群 堃坤 喆哲 嚞哲 昇升 陞升 邨村 甯宁 𠀋丈 𡈽土 吳吴 呉吴 黃黄
 呂吕 宮宫 溫温 戶户 戸户 彥彦 姍姗 姫姬 靑青 淸清 眞真 愼慎 強强 徳德 悳德 恵惠 晉晋 祕秘
@@ -10,5 +13,5 @@ const USUAL = new Map(
     .map((pair) => [...pair] as [string, string]),
 )
 
-export const usualVariants = (text: string): string =>
+export const normaliseVariantCharacters = (text: string): string =>
   [...text].map((one) => USUAL.get(one) ?? one).join('')

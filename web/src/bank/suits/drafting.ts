@@ -2,12 +2,12 @@ import { reactive } from 'vue'
 import type { components } from '../../api/bank'
 import { getDataOrThrow } from '../../common/client'
 import { stripErrorCode } from '../../common/format'
-import { bank } from '../client'
-import { whenCosigned } from '../suit/cosigning'
-import type { Loan } from './rows'
+import { bank } from '../api-client'
+import { retryUntilCosigned } from '../suit/cosigning'
+import type { ListedLoan } from './rows'
 
-export interface Drafted {
-  loan: Loan
+export interface LoanDraftOutcome {
+  loan: ListedLoan
   outcome: 'drafted' | 'stopped' | 'failed'
   why: string
   reference?: string
@@ -16,32 +16,43 @@ export interface Drafted {
 /** The state of bulk drafting. It is global, so that drafting continues on other pages. */
 export const drafting = reactive({
   isRunning: false,
-  /** Waiting for the courts to cosign some records. Drafting then resumes automatically. */
+  /**
+   * True while drafting waits for the courts to cosign new records. It then resumes automatically.
+   */
   isWaiting: false,
   of: 0,
-  results: [] as Drafted[],
+  results: [] as LoanDraftOutcome[],
 })
 
 /**
- * The number of loans drafted in one request. They share one wait for the courts' cosignatures, and
- * the group is small enough for progress to stay visible.
+ * The number of loans drafted in one request. The loans of a request wait together for the courts'
+ * cosignatures. The number is small, so that the progress bar keeps moving.
  */
-const GROUP = 10
+const LOANS_PER_REQUEST = 10
 
-const outcomeOf = (loan: Loan, row?: components['schemas']['DraftResult']): Drafted => {
-  if (!row) return { loan, outcome: 'stopped', why: '已无逾期未还款项' }
-  const stop = row.findings?.find((finding) => finding.grade === 'stop')
-  const why = row.outcome === 'drafted' ? '' : (stop?.words ?? stripErrorCode(row.why))
-  return { loan, outcome: row.outcome, why, reference: row.reference }
+const toDraftOutcome = (
+  loan: ListedLoan,
+  result?: components['schemas']['DraftResult'],
+): LoanDraftOutcome => {
+  if (!result) return { loan, outcome: 'stopped', why: '已无逾期未还款项' }
+  const stop = result.findings?.find((finding) => finding.grade === 'stop')
+  const why = result.outcome === 'drafted' ? '' : (stop?.words ?? stripErrorCode(result.why))
+  return { loan, outcome: result.outcome, why, reference: result.reference }
 }
 
-/** Drafts the loans, and retries those that only wait for cosignatures until none is left. */
-const draftWhenSigned = async (ids: string[], decisions?: Record<string, string>) => {
+/**
+ * Drafts a suit for each loan. A loan whose records still await the courts' cosignatures is retried
+ * until they arrive.
+ */
+const draftSuitsOnceCosigned = async (
+  loanIds: string[],
+  overrideReasons?: Record<string, string>,
+) => {
   const done: components['schemas']['DraftResult'][] = []
-  let loans = ids
-  await whenCosigned(ids.join(' '), async () => {
+  let loans = loanIds
+  await retryUntilCosigned(loanIds.join(' '), async () => {
     const { drafts } = await getDataOrThrow(
-      bank.POST('/api/drafts', { body: { loans, decisions } }),
+      bank.POST('/api/drafts', { body: { loans, decisions: overrideReasons } }),
     )
     done.push(...drafts.filter((row) => !row.waits))
     loans = drafts.filter((row) => row.waits).map((row) => row.id)
@@ -52,24 +63,24 @@ const draftWhenSigned = async (ids: string[], decisions?: Record<string, string>
 }
 
 /**
- * Drafts suits for the loans. `decisions` maps a blocking result's code to the reason to override
- * it.
+ * Drafts a suit for each loan. `overrideReasons` maps the code of each screening problem that would
+ * block a suit to the user's reason for suing anyway.
  */
-export const draft = async (
-  loans: Loan[],
-  decisions?: Record<string, string>,
-): Promise<Drafted[]> => {
+export const draftSuitsForLoans = async (
+  loans: ListedLoan[],
+  overrideReasons?: Record<string, string>,
+): Promise<LoanDraftOutcome[]> => {
   drafting.isRunning = true
   drafting.of = loans.length
   drafting.results = []
-  for (let at = 0; at < loans.length; at += GROUP) {
-    const group = loans.slice(at, at + GROUP)
+  for (let at = 0; at < loans.length; at += LOANS_PER_REQUEST) {
+    const group = loans.slice(at, at + LOANS_PER_REQUEST)
     const ids = group.map((loan) => loan.id)
     try {
-      const drafts = await draftWhenSigned(ids, decisions)
+      const drafts = await draftSuitsOnceCosigned(ids, overrideReasons)
       for (const loan of group)
         drafting.results.push(
-          outcomeOf(
+          toDraftOutcome(
             loan,
             drafts.find((row) => row.id === loan.id),
           ),

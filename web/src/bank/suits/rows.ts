@@ -8,17 +8,17 @@ import {
   isSuitWonButUnpaid,
   suitStateBadge,
 } from '../../common/case-states'
-import { usualVariants } from './character-variants'
+import { normaliseVariantCharacters } from './character-variants'
 
-type Schemas = components['schemas']
-export type Loan = Schemas['ListedLoan']
-export type Suit = Schemas['ListedSuit']
+type ApiSchemas = components['schemas']
+export type ListedLoan = ApiSchemas['ListedLoan']
+export type ListedSuit = ApiSchemas['ListedSuit']
 
 /** A row of the list: a loan without a suit, or a suit. */
-export interface Row {
+export interface SuitListRow {
   key: string
-  loan?: Loan
-  suit?: Suit
+  loan?: ListedLoan
+  suit?: ListedSuit
   borrower: string
   contractNo: string
   /** The amount owed today, or else the amount from the screening or the complaint. */
@@ -27,14 +27,17 @@ export interface Row {
   totalLabel?: string
   branch: string
   since?: string
-  expiry?: Schemas['Expiry']
+  expiry?: ApiSchemas['Expiry']
   view: SuitListTab
   state: { word: string; tone: Tone }
   reason: string
 }
 
-/** Each row is in exactly one view: a loan by its screening result, a suit by how far it has come. */
-export type SuitListTab = Loan['result'] | 'filing' | 'trial' | 'unpaid' | 'ended'
+/**
+ * The tabs of the suit list. Each row is on exactly one: a loan on the tab for its screening
+ * result, and a suit on the tab for its stage.
+ */
+export type SuitListTab = ListedLoan['result'] | 'filing' | 'trial' | 'unpaid' | 'ended'
 export const VIEWS: { key: SuitListTab | 'all'; name: string; of?: 'loans' | 'suits' }[] = [
   { key: 'all', name: '全部' },
   { key: 'ready', name: '可起诉', of: 'loans' },
@@ -45,7 +48,7 @@ export const VIEWS: { key: SuitListTab | 'all'; name: string; of?: 'loans' | 'su
   { key: 'unpaid', name: '胜诉未结清', of: 'suits' },
   { key: 'ended', name: '已结束', of: 'suits' },
 ]
-const RESULTS: Record<Loan['result'], Row['state']> = {
+const RESULTS: Record<ListedLoan['result'], SuitListRow['state']> = {
   ready: { word: '可起诉', tone: 'ok' },
   attention: { word: '待处理', tone: 'warn' },
   stop: { word: '暂不能起诉', tone: 'bad' },
@@ -53,21 +56,23 @@ const RESULTS: Record<Loan['result'], Row['state']> = {
 /** The badge colours of a suit that has not been filed yet. */
 const TONES: Record<string, Tone> = { drafted: 'warn', returned: 'bad', dropped: 'wait' }
 
-const sumOfOwed = (owed: Schemas['Owed']): Pick<Row, 'total' | 'totalLabel'> => ({
+const amountCellForDebt = (
+  owed: ApiSchemas['Owed'],
+): Pick<SuitListRow, 'total' | 'totalLabel'> => ({
   total: owed.total,
   totalLabel: owed.is_sold ? '已转让' : owed.is_written_off ? '已核销' : undefined,
 })
-const sumOfSuit = (suit: Suit): Pick<Row, 'total' | 'totalLabel'> =>
+const amountCellForSuit = (suit: ListedSuit): Pick<SuitListRow, 'total' | 'totalLabel'> =>
   suit.owed?.total || suit.owed?.is_sold
-    ? sumOfOwed(suit.owed)
+    ? amountCellForDebt(suit.owed)
     : { total: suit.total, totalLabel: suit.total && (suit.filed ? '起诉时' : '起草时') }
 
-export const rowOfLoan = (loan: Loan): Row => ({
+export const loanToListRow = (loan: ListedLoan): SuitListRow => ({
   key: loan.id,
   loan,
   borrower: loan.borrower,
   contractNo: loan.contract_no,
-  ...(loan.owed ? sumOfOwed(loan.owed) : { total: loan.total }),
+  ...(loan.owed ? amountCellForDebt(loan.owed) : { total: loan.total }),
   branch: loan.sub_branch,
   since: loan.overdue_since,
   expiry: loan.expiry,
@@ -80,7 +85,7 @@ export const rowOfLoan = (loan: Loan): Row => ({
  * Returns a note that the suit's records have changed, or undefined if they have not or the suit
  * has ended.
  */
-const recordsChangedNote = (suit: Suit): string | undefined => {
+const recordsChangedNote = (suit: ListedSuit): string | undefined => {
   if (!suit.is_changed || suit.state === 'dropped' || isFilingFinished(suit.filed?.stage))
     return undefined
   return `${suit.filed?.case_number ?? suit.reference}，${suit.filed ? '记录有变更' : '不能复核和提交'}`
@@ -90,23 +95,23 @@ const recordsChangedNote = (suit: Suit): string | undefined => {
  * Returns the tab on which a suit is listed. A suit whose whole claim was sold counts as ended,
  * because the bank can no longer collect it.
  */
-const viewOfSuit = ({ state, progress, owed }: Suit): SuitListTab => {
+const tabForSuit = ({ state, progress, owed }: ListedSuit): SuitListTab => {
   if (state === 'dropped' || hasCaseEnded(progress)) return 'ended'
   if (isSuitWonButUnpaid(progress)) return owed?.is_sold && !owed.total ? 'ended' : 'unpaid'
   return hasNoCaseNumberYet(progress) ? 'filing' : 'trial'
 }
 
-export const rowOfSuit = (suit: Suit): Row => {
+export const suitToListRow = (suit: ListedSuit): SuitListRow => {
   return {
     key: suit.reference,
     suit,
     borrower: suit.borrower ?? '',
     contractNo: suit.contract_no ?? '',
-    ...sumOfSuit(suit),
+    ...amountCellForSuit(suit),
     branch: suit.sub_branch,
     since: suit.overdue_since,
     expiry: suit.state === 'dropped' ? undefined : suit.expiry,
-    view: viewOfSuit(suit),
+    view: tabForSuit(suit),
     state: suitStateBadge(suit) ?? { word: suit.label, tone: TONES[suit.state] ?? 'wait' },
     reason:
       recordsChangedNote(suit) ??
@@ -116,50 +121,61 @@ export const rowOfSuit = (suit: Suit): Row => {
 }
 
 /** Formats the sum of the known amounts in yuan, and says how many amounts are unknown. */
-export const sumText = (amounts: (string | null | undefined)[]): string => {
+export const describeAmountTotal = (amounts: (string | null | undefined)[]): string => {
   const known = amounts.filter((amount): amount is string => !!amount)
   if (!known.length) return '金额不明'
   const unknown = amounts.length - known.length
-  return `${formatYuan(sumOf(known))} 元${unknown ? `（另有 ${unknown} 件金额不明）` : ''}`
+  return `${formatYuan(sumAmounts(known))} 元${unknown ? `（另有 ${unknown} 件金额不明）` : ''}`
 }
 
 /** The value of the stage filter that selects every suit and no loan. */
 export const ANY_STAGE = 'any'
-const isInStage = ({ suit }: Row, stage: string): boolean =>
+const isInStage = ({ suit }: SuitListRow, stage: string): boolean =>
   stage === ANY_STAGE ? !!suit : suit?.progress?.code === stage
 
-export interface Filter {
+export interface SuitListFilter {
   view: SuitListTab | 'all'
-  /** The code of a stage, ANY_STAGE, or '' for no filter. */
+  /**
+   * The code of the case stage to show, ANY_STAGE for all suits but no loans, or '' for no filter.
+   */
   stage: string
   text: string
   branch: string
-  /** Shows only rights that expire within this many days. 0 means no limit. */
+  /**
+   * Shows only rows whose limitation or guarantee period ends within this many days. 0 means all.
+   */
   within: number
-  /** Shows only the suits of the officer with this account. 0 means every row. */
+  /** The account ID of the officer whose suits to show, or 0 for no filter. */
   officer: number
 }
 
-/** Normalises text for searching, because brackets in case numbers and dots in names vary. */
-const normalise = (text = '') =>
-  usualVariants(text.normalize('NFKC'))
+/**
+ * Normalises text for searching, because people type the brackets in case numbers and the dots in
+ * names in different ways.
+ */
+const normaliseSearchText = (text = '') =>
+  normaliseVariantCharacters(text.normalize('NFKC'))
     .replace(/[\s.·•‧∙⋅●・。]/g, '')
     .toLowerCase()
-const has = (row: Row, text: string) =>
-  [row.borrower, row.contractNo, row.suit?.reference, row.suit?.filed?.case_number].some((own) =>
-    normalise(own).includes(text),
+const rowContainsText = (row: SuitListRow, text: string) =>
+  [row.borrower, row.contractNo, row.suit?.reference, row.suit?.filed?.case_number].some((field) =>
+    normaliseSearchText(field).includes(text),
   )
 
-export const matches = (row: Row, filter: Filter, today: string): boolean =>
+export const matchesSuitListFilter = (
+  row: SuitListRow,
+  filter: SuitListFilter,
+  today: string,
+): boolean =>
   (filter.view === 'all' || row.view === filter.view) &&
   (!filter.stage || isInStage(row, filter.stage)) &&
   (!filter.branch || row.branch === filter.branch) &&
   (!filter.officer || row.suit?.officer_id === filter.officer) &&
   (!filter.within || (!!row.expiry && daysBetween(today, row.expiry.on) <= filter.within)) &&
-  (!filter.text || has(row, normalise(filter.text)))
+  (!filter.text || rowContainsText(row, normaliseSearchText(filter.text)))
 
 /** Adds decimal strings exactly, without floating-point numbers. */
-export const sumOf = (amounts: string[]): string => {
+export const sumAmounts = (amounts: string[]): string => {
   const fen = amounts.reduce((sum, amount) => sum + BigInt(amount.replace('.', '')), 0n)
   const text = fen.toString().padStart(3, '0')
   return `${text.slice(0, -2)}.${text.slice(-2)}`

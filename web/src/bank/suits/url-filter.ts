@@ -1,28 +1,31 @@
 import { ref, watch, type Ref } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
-import { ANY_STAGE, VIEWS, type Filter } from './rows'
+import { ANY_STAGE, VIEWS, type SuitListFilter } from './rows'
 
 /** The last URL of the suit list, including its filter. A suit's page links back to it. */
 export const listAddress = ref('/suits')
 
-/** Reads the tab and the stage. Links and bookmarks may also say `view=suit` or `stage=unpaid`. */
-const parseViewAndStage = (view: string, stage: string): Pick<Filter, 'view' | 'stage'> => {
+/**
+ * Parses the tab and stage parameters of the URL. It also accepts `view=suit` (all suits) and
+ * `stage=unpaid` (the tab of unpaid judgments), which links and bookmarks may use.
+ */
+const parseTabAndStage = (tab: string, stage: string): Pick<SuitListFilter, 'view' | 'stage'> => {
   if (stage === 'unpaid') return { view: stage, stage: '' }
-  if (view === 'suit') return { view: 'all', stage: stage || ANY_STAGE }
-  return { view: VIEWS.find(({ key }) => key === view)?.key ?? 'all', stage }
+  if (tab === 'suit') return { view: 'all', stage: stage || ANY_STAGE }
+  return { view: VIEWS.find(({ key }) => key === tab)?.key ?? 'all', stage }
 }
 
 /** The list's filter, kept in sync with the URL. */
-export const useFilter = (): Ref<Filter> => {
+export const useUrlSyncedFilter = (): Ref<SuitListFilter> => {
   const route = useRoute()
   const router = useRouter()
-  const said = (name: string) => String(route.query[name] ?? '')
-  const read = (): Filter => ({
-    ...parseViewAndStage(said('view'), said('stage')),
-    text: said('q'),
-    branch: said('branch'),
-    within: Number(said('within')) || 0,
-    officer: Number(said('officer')) || 0,
+  const getQueryParam = (name: string) => String(route.query[name] ?? '')
+  const read = (): SuitListFilter => ({
+    ...parseTabAndStage(getQueryParam('view'), getQueryParam('stage')),
+    text: getQueryParam('q'),
+    branch: getQueryParam('branch'),
+    within: Number(getQueryParam('within')) || 0,
+    officer: Number(getQueryParam('officer')) || 0,
   })
   const filter = ref(read())
   const differs = () => JSON.stringify(read()) !== JSON.stringify(filter.value)

@@ -4,35 +4,37 @@ import StatusBadge from '../../common/StatusBadge.vue'
 import { daysBetween, formatYuan } from '../../common/format'
 import { session } from '../../common/session'
 import DeadlineBadge from '../ui/DeadlineBadge.vue'
-import { day } from '../ui/day'
-import type { Todo, AssigneeFilter } from '../today'
-import HandOver from './HandOver.vue'
+import { formatShortDate } from '../ui/short-date'
+import type { TodoItem, AssigneeFilter } from '../menu-counts'
+import ReassignTodosForm from './ReassignTodosForm.vue'
 
 /**
- * One to-do item, or a group of like items with their loans below. `handing` is the key of the row
- * that is being reassigned.
+ * Shows one to-do item, or a group of similar items with their loans below. `reassigningKey` is the
+ * key of the row whose reassignment form is open.
  */
 const props = defineProps<{
-  duty: Todo
+  duty: TodoItem
   whose: AssigneeFilter
   cursor: string
   isMember?: boolean
 }>()
-const handing = defineModel<string>('handing', { required: true })
+const reassigningKey = defineModel<string>('reassigningKey', { required: true })
 defineEmits<{ toggle: []; more: []; handed: [says: string] }>()
 
-const ago = (iso: string) => daysBetween(iso, session.value!.today)
-const isPast = computed(() => !!props.duty.on && ago(props.duty.on) > 0)
+const daysSince = (isoDate: string) => daysBetween(isoDate, session.value!.today)
+const isPast = computed(() => !!props.duty.on && daysSince(props.duty.on) > 0)
 const waited = computed(() => {
   if (!props.duty.since) return '可随时办理'
-  return ago(props.duty.since) > 0 ? `已等待 ${ago(props.duty.since)} 天` : '今日新增'
+  return daysSince(props.duty.since) > 0 ? `已等待 ${daysSince(props.duty.since)} 天` : '今日新增'
 })
 const name = computed(() => `${props.duty.kind} ${props.duty.who}`)
 const owner = computed(() => {
   const { owner, unowned, n } = props.duty
   return owner ?? (unowned < n ? `${unowned} 件未分配` : '未分配')
 })
-const look = computed(() => (props.duty.group === 'due' && !props.isMember ? 'primary' : undefined))
+const buttonType = computed(() =>
+  props.duty.group === 'due' && !props.isMember ? 'primary' : undefined,
+)
 </script>
 
 <template>
@@ -43,10 +45,10 @@ const look = computed(() => (props.duty.group === 'due' && !props.isMember ? 'pr
       <DeadlineBadge v-else-if="!isPast" class="when" :on="duty.on" :hour="duty.hour" />
       <span v-else class="when">
         <StatusBadge v-if="duty.group === 'due' || duty.is_change" tone="bad" plain clock
-          >已过 {{ ago(duty.on) }} 天</StatusBadge
+          >已过 {{ daysSince(duty.on) }} 天</StatusBadge
         >
-        <span v-else class="note">已过 {{ ago(duty.on) }} 天</span>
-        <span class="note num date">{{ day(duty.on) }}</span>
+        <span v-else class="note">已过 {{ daysSince(duty.on) }} 天</span>
+        <span class="note num date">{{ formatShortDate(duty.on) }}</span>
       </span>
       <div class="kind">
         {{ isMember ? '' : duty.kind }}
@@ -56,8 +58,8 @@ const look = computed(() => (props.duty.group === 'due' && !props.isMember ? 'pr
           class="owner"
           :class="{ nobody: duty.unowned, quiet: whose === 'mine' && !duty.unowned }"
           :aria-label="`${owner}，处理人：${name}`"
-          :aria-expanded="handing === duty.key"
-          @click="handing = handing === duty.key ? '' : duty.key"
+          :aria-expanded="reassigningKey === duty.key"
+          @click="reassigningKey = reassigningKey === duty.key ? '' : duty.key"
         >
           {{ owner }}
         </button>
@@ -89,7 +91,7 @@ const look = computed(() => (props.duty.group === 'due' && !props.isMember ? 'pr
           tag="a"
           class="no-print"
           :href="href"
-          :type="look"
+          :type="buttonType"
           :aria-label="`${duty.act}：${name}`"
           @click="navigate"
           >{{ duty.act }}</el-button
@@ -98,25 +100,25 @@ const look = computed(() => (props.duty.group === 'due' && !props.isMember ? 'pr
       <el-button
         v-else
         class="no-print"
-        :type="duty.loans ? undefined : look"
+        :type="duty.loans ? undefined : buttonType"
         :aria-expanded="!!duty.loans"
         @click="$emit('toggle')"
         >{{ duty.loans ? '收起' : '逐件办理' }}<span class="sr">：{{ name }}</span></el-button
       >
     </div>
-    <HandOver
-      v-if="handing === duty.key"
+    <ReassignTodosForm
+      v-if="reassigningKey === duty.key"
       :duty="duty.key"
       :whose="whose"
       :owner="duty.unowned === duty.n ? 0 : duty.owner_id || undefined"
       @done="$emit('handed', $event)"
-      @close="handing = ''"
+      @close="reassigningKey = ''"
     />
     <ul v-if="duty.loans" :aria-label="name">
       <TodoRow
         v-for="(loan, place) in duty.loans"
         :key="place"
-        v-model:handing="handing"
+        v-model:reassigning-key="reassigningKey"
         :duty="loan"
         :whose="whose"
         :cursor="cursor"

@@ -1,10 +1,10 @@
 <script setup lang="ts">
-import type { Today } from '../today'
+import type { TodoOverview } from '../menu-counts'
 
 /**
  * A two-week calendar with the number of items due on each day. Clicking a day filters the list.
  */
-defineProps<{ today: Today; chosen?: string }>()
+defineProps<{ today: TodoOverview; chosen?: string }>()
 defineEmits<{ choose: [day: string | undefined] }>()
 </script>
 

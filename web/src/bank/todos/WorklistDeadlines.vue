@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import DeadlineBadge from '../ui/DeadlineBadge.vue'
-import type { Schemas } from '../today'
+import type { ApiSchemas } from '../menu-counts'
 
-/** The deadlines of complaints and the other worklists, the earliest first. */
-defineProps<{ items: Schemas['WorkDue'][] }>()
+/** Lists the deadlines of customer complaints and other work items, the earliest first. */
+defineProps<{ items: ApiSchemas['WorkDue'][] }>()
 </script>
 
 <template>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, nextTick, reactive, ref, useId, watch } from 'vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import FieldRow from './FormField.vue'
-import { askedFields, type Action, type Files, type Values } from './types'
+import FormField from './FormField.vue'
+import { askedFields, type PageAction, type FilesByField, type Values } from './types'
 
 /**
  * Renders the user's available actions as buttons, each of which opens its form in place. A form
@@ -10,37 +10,39 @@ import { askedFields, type Action, type Files, type Values } from './types'
  * (OK).
  */
 const props = defineProps<{
-  acts: Action[]
+  acts: PageAction[]
   small?: boolean
   quiet?: boolean
   /**
    * Performs the action and may return a message. If it throws, the form shows the error and keeps
    * its input.
    */
-  run?: (act: Action, values: Values, files: Files) => Promise<string | void>
+  run?: (action: PageAction, values: Values, files: FilesByField) => Promise<string | void>
   /**
    * For an action with `has_preview`: describes what would be saved, or throws the reason why not.
    */
-  preview?: (act: Action, values: Values) => Promise<string>
+  preview?: (action: PageAction, values: Values) => Promise<string>
 }>()
-const emit = defineEmits<{ done: [act: Action, values: Values]; close: [] }>()
+const emit = defineEmits<{ done: [act: PageAction, values: Values]; close: [] }>()
 
 const id = useId()
 /**
- * The key of the open action. Each reload replaces the action objects, but the form stays open. A
- * parent that shows different items in turn must therefore give this component the item's `:key`.
+ * The key of the action whose form is open. Storing the key keeps the form open when a reload
+ * replaces the action objects. A parent that switches between items must therefore set a different
+ * `:key` on this component for each item.
  */
-const chosen = ref('')
-const open = computed(() => props.acts.find((act) => act.key === chosen.value))
+const openActionKey = ref('')
+const open = computed(() => props.acts.find((action) => action.key === openActionKey.value))
 const values = reactive<Values>({})
-let files: Files = {}
-const said = ref('')
+let files: FilesByField = {}
+const statusMessage = ref('')
 const refusal = ref('')
 const isBusy = ref(false)
 const form = ref<HTMLFormElement>()
 const fields = computed(() => askedFields(open.value?.fields ?? [], values))
 /** The values to send. Input in a field that is now hidden is omitted. */
-const answers = (): Values => Object.fromEntries(fields.value.map(({ key }) => [key, values[key]!]))
+const visibleFieldValues = (): Values =>
+  Object.fromEntries(fields.value.map(({ key }) => [key, values[key]!]))
 const isFull = computed(() => fields.value.every((f) => f.optional || values[f.key]?.trim()))
 
 const TYPING_MS = 250
@@ -50,17 +52,17 @@ const isPreviewed = computed(() => !!open.value?.has_preview && !!props.preview)
  * The form's values that can change an amount, joined into one string. Free text is left out, so
  * that typing it does not request a new preview.
  */
-const figures = computed(() =>
+const previewInputs = computed(() =>
   isPreviewed.value && isFull.value
     ? fields.value.map(({ kind, key }) => (kind && kind !== 'text' ? values[key] : '')).join('|')
     : '',
 )
-watch(figures, (now, _, onCleanup) => {
+watch(previewInputs, (now, _, onCleanup) => {
   let isCurrent = true
   previewed.value = undefined
   if (!now) return
   const ask = async () => {
-    const answer = await props.preview!(open.value!, answers()).then(
+    const answer = await props.preview!(open.value!, visibleFieldValues()).then(
       (says) => ({ says }),
       (refused: Error) => ({ says: refused.message, isRefusal: true }),
     )
@@ -76,58 +78,62 @@ watch(figures, (now, _, onCleanup) => {
 const isReady = computed(() => isFull.value && (!isPreviewed.value || !!previewed.value))
 
 /**
- * Whether the action only records something that happened elsewhere. In `quiet` mode, where actions
- * look like links, such an action is grey and tagged, so that nobody thinks that it performs the
- * step.
+ * Whether the action only records an event that happened outside this system. When actions are
+ * drawn as links (`quiet`), such an action is grey and tagged, so that nobody expects a click to
+ * carry out the step itself.
  */
-const isRecord = (act: Action) => act.event === 'enter' && !act.with?.replaces
-const buttonStyle = (act: Action) => ({
-  type: (props.quiet ? !isRecord(act) : act.main) ? ('primary' as const) : undefined,
+const isExternalEventEntry = (action: PageAction) =>
+  action.event === 'enter' && !action.with?.replaces
+const actionButtonProps = (action: PageAction) => ({
+  type: (props.quiet ? !isExternalEventEntry(action) : action.main)
+    ? ('primary' as const)
+    : undefined,
   size: props.small ? ('small' as const) : undefined,
   link: props.quiet,
 })
-const close = () => {
-  chosen.value = refusal.value = ''
+const closeActionForm = () => {
+  openActionKey.value = refusal.value = ''
   emit('close')
 }
-const finish = async (act: Action) => {
+const submitAction = async (action: PageAction) => {
   if (isBusy.value) return
   refusal.value = ''
   isBusy.value = true
   try {
-    const word = await props.run?.(act, answers(), { ...files })
-    close()
-    said.value = word ?? act.done ?? ''
-    emit('done', act, { ...values })
+    const word = await props.run?.(action, visibleFieldValues(), { ...files })
+    closeActionForm()
+    statusMessage.value = word ?? action.done ?? ''
+    emit('done', action, { ...values })
   } catch (refused) {
     refusal.value = (refused as Error).message
   }
   isBusy.value = false
 }
-const start = async (act: Action) => {
-  said.value = refusal.value = ''
+const toggleFormOrRunAction = async (action: PageAction) => {
+  statusMessage.value = refusal.value = ''
   for (const key of Object.keys(values)) delete values[key]
   files = {}
-  if (!act.fields && !act.says) return finish(act)
-  chosen.value = chosen.value === act.key ? '' : act.key
+  if (!action.fields && !action.says) return submitAction(action)
+  openActionKey.value = openActionKey.value === action.key ? '' : action.key
   for (const field of open.value?.fields ?? []) values[field.key] = field.known ?? ''
   await nextTick()
   form.value?.querySelector<HTMLElement>('input, textarea, button')?.focus()
 }
 /** Opens an action's form. If that form is already open, it stays open and keeps its input. */
-const show = (act: Action) => (chosen.value === act.key ? undefined : start(act))
-defineExpose({ start, show })
+const ensureActionFormOpen = (action: PageAction) =>
+  openActionKey.value === action.key ? undefined : toggleFormOrRunAction(action)
+defineExpose({ toggleFormOrRunAction, ensureActionFormOpen })
 </script>
 
 <template>
-  <div class="acts no-print" :class="{ quiet }" @keydown.esc.stop="close">
-    <form v-if="open" ref="form" :aria-label="open.name" @submit.prevent="finish(open)">
+  <div class="acts no-print" :class="{ quiet }" @keydown.esc.stop="closeActionForm">
+    <form v-if="open" ref="form" :aria-label="open.name" @submit.prevent="submitAction(open)">
       <p v-if="open.says" class="then">{{ open.says }}</p>
       <template v-for="field in fields" :key="field.key">
         <p v-if="field.heading">
           <b>{{ field.heading }}</b>
         </p>
-        <FieldRow
+        <FormField
           :id="`${id}${field.key}`"
           v-model="values[field.key]!"
           :field="field"
@@ -148,18 +154,24 @@ defineExpose({ start, show })
         <el-button native-type="submit" type="primary" :disabled="!isReady" :loading="isBusy">{{
           open.name
         }}</el-button>
-        <el-button text @click="close">取消</el-button>
+        <el-button text @click="closeActionForm">取消</el-button>
       </div>
     </form>
     <div v-else-if="acts.length || $slots.default" class="row">
       <template v-for="act in acts" :key="act.key">
         <RouterLink v-if="act.to" v-slot="{ href, navigate }" :to="act.to" custom>
-          <el-button tag="a" :href="href" v-bind="buttonStyle(act)" @click="navigate">{{
+          <el-button tag="a" :href="href" v-bind="actionButtonProps(act)" @click="navigate">{{
             act.name
           }}</el-button>
         </RouterLink>
-        <el-button v-else v-bind="buttonStyle(act)" :disabled="!!act.not" @click="start(act)"
-          ><span v-if="isRecord(act)" class="record" aria-hidden="true" />{{ act.name }}</el-button
+        <el-button
+          v-else
+          v-bind="actionButtonProps(act)"
+          :disabled="!!act.not"
+          @click="toggleFormOrRunAction(act)"
+          ><span v-if="isExternalEventEntry(act)" class="record" aria-hidden="true" />{{
+            act.name
+          }}</el-button
         >
       </template>
       <slot />
@@ -168,8 +180,8 @@ defineExpose({ start, show })
       }}</span>
     </div>
     <p v-if="refusal && !open" class="refusal" role="alert">{{ refusal }}</p>
-    <p v-if="said" role="status">
-      <StatusBadge tone="ok" plain class="said">{{ said }}</StatusBadge>
+    <p v-if="statusMessage" role="status">
+      <StatusBadge tone="ok" plain class="said">{{ statusMessage }}</StatusBadge>
     </p>
   </div>
 </template>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import DayField from '../../common/DayField.vue'
-import { choiceLabel } from './choices'
+import { choiceLabel } from './choice-labels'
 import type { Field } from './types'
 
 /**
- * One form field. A choice of up to four options shows them all at once. `isRefused` means that the
- * form's error message names this field.
+ * Renders one form field. Up to four options are shown as radio buttons, and more as a drop-down.
+ * `isRefused` highlights the field when the form's error message names it.
  */
 const props = defineProps<{ field: Field; id: string; isRefused?: boolean }>()
 const value = defineModel<string>({ required: true })
@@ -17,7 +17,7 @@ const isFew = computed(
   () => props.field.kind === 'choice' && (props.field.choices?.length ?? 0) <= FEW,
 )
 const isOver = ref(false)
-const take = (files?: FileList | null) => {
+const onFilesChosen = (files?: FileList | null) => {
   isOver.value = false
   if (!files?.length) return
   value.value = [...files].map((file) => file.name).join('、')
@@ -64,14 +64,14 @@ const take = (files?: FileList | null) => {
         :class="{ over: isOver, has: value }"
         @dragover.prevent="isOver = true"
         @dragleave="isOver = false"
-        @drop.prevent="take($event.dataTransfer?.files)"
+        @drop.prevent="onFilesChosen($event.dataTransfer?.files)"
       >
         <input
           :id="id"
           type="file"
           multiple
           :accept="field.accept ?? '.pdf,.jpg,.jpeg,.png'"
-          @change="take(($event.target as HTMLInputElement).files)"
+          @change="onFilesChosen(($event.target as HTMLInputElement).files)"
         />
         <span>{{ value || '拖入文件，或点击选择' }}</span>
       </label>

@@ -3,9 +3,9 @@ import { onUnmounted, ref } from 'vue'
 import type { components } from '../../api/bank'
 import { getDataOrThrow } from '../../common/client'
 import { hasPermission } from '../../common/session'
-import { bank } from '../client'
+import { bank } from '../api-client'
 
-/** Shows one masked field in full for a minute, after asking why. */
+/** Asks the user for a reason, and then shows the full value of a masked field for one minute. */
 const props = defineProps<{ field: components['schemas']['MaskedField'] }>()
 const SHOWN_MS = 60_000
 const REASONS = ['核对身份', '联系客户', '办理诉讼', '客户要求']
@@ -15,10 +15,10 @@ const error = ref('')
 let timer = 0
 
 /**
- * Fetches the field's full value. If no reason is given, the server refuses, and the shared
- * safeguard dialog then asks the user for one.
+ * Fetches the field's unmasked value. If no reason is given, the server refuses, and a dialog then
+ * asks the user to type one.
  */
-const reveal = async (reason?: string) => {
+const revealMaskedValue = async (reason?: string) => {
   isAsking.value = false
   error.value = ''
   try {
@@ -38,10 +38,14 @@ onUnmounted(() => clearTimeout(timer))
     <b v-if="text" role="status">{{ text }}</b>
     <span v-else-if="isAsking" role="group" aria-label="查看理由">
       查看理由：
-      <el-button v-for="reason in REASONS" :key="reason" size="small" @click="reveal(reason)">{{
-        reason
-      }}</el-button>
-      <el-button size="small" @click="reveal()">其他</el-button>
+      <el-button
+        v-for="reason in REASONS"
+        :key="reason"
+        size="small"
+        @click="revealMaskedValue(reason)"
+        >{{ reason }}</el-button
+      >
+      <el-button size="small" @click="revealMaskedValue()">其他</el-button>
       <el-button size="small" link @click="isAsking = false">取消</el-button>
     </span>
     <el-button v-else size="small" type="primary" link @click="isAsking = true"

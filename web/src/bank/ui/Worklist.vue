@@ -1,53 +1,54 @@
-<script setup lang="ts" generic="T extends Item">
+<script setup lang="ts" generic="T extends WorklistEntry">
 import { computed, ref, watch } from 'vue'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { useKeyboardShortcuts } from '../../common/keyboard'
 import ListExportButtons from '../../common/ListExportButtons.vue'
 import type { ExportColumn } from '../../common/list-export'
 import DeadlineBadge from './DeadlineBadge.vue'
-import type { Group, Item } from './types'
+import type { WorklistGroup, WorklistEntry } from './types'
 
 /**
  * A worklist: the items on the left, the selected item on the right. J and K move the selection.
  */
 const props = defineProps<{
-  groups: Group<T>[]
+  groups: WorklistGroup<T>[]
   label: string
   filter?: string
   /** Fetches the whole list for export and printing, if `groups` holds only part of it. */
-  fetchAll?: () => Promise<Group[]>
+  fetchAll?: () => Promise<WorklistGroup[]>
 }>()
 const at = defineModel<string>()
 defineSlots<{ default(props: { item: T }): unknown; above(): unknown; below(): unknown }>()
 
 const unfolded = ref(new Set<string>())
-const isOpen = (group: Group<T>) => !group.isFolded || unfolded.value.has(group.name)
-const shown = computed(() => props.groups.filter(isOpen).flatMap((group) => group.items))
+const isGroupExpanded = (group: WorklistGroup<T>) =>
+  !group.isFolded || unfolded.value.has(group.name)
+const shown = computed(() => props.groups.filter(isGroupExpanded).flatMap((group) => group.items))
 const all = computed(() => props.groups.flatMap((group) => group.items))
 const item = computed(() => all.value.find((one) => one.key === at.value) ?? shown.value[0])
 watch([item, at], () => (at.value = item.value?.key), { immediate: true })
 
 const list = ref<HTMLElement>()
-const move = (by: number) => {
+const moveSelection = (step: number) => {
   const i = shown.value.findIndex((one) => one.key === at.value)
-  at.value = shown.value[Math.max(0, Math.min(shown.value.length - 1, i + by))]?.key
+  at.value = shown.value[Math.max(0, Math.min(shown.value.length - 1, i + step))]?.key
 }
 watch(
   () => item.value?.key,
   () => list.value?.querySelector('[aria-current=true]')?.scrollIntoView({ block: 'nearest' }),
   { flush: 'post' },
 )
-const toggle = (name: string) =>
-  unfolded.value.has(name) ? unfolded.value.delete(name) : unfolded.value.add(name)
-useKeyboardShortcuts({ j: () => move(1), k: () => move(-1) })
-defineExpose({ move })
+const toggleGroupExpanded = (groupName: string) =>
+  unfolded.value.has(groupName) ? unfolded.value.delete(groupName) : unfolded.value.add(groupName)
+useKeyboardShortcuts({ j: () => moveSelection(1), k: () => moveSelection(-1) })
+defineExpose({ move: moveSelection })
 
-type GroupedItem = Item & { group: string }
-const fetchRows = async (): Promise<GroupedItem[]> => {
-  const groups: Group[] = props.fetchAll ? await props.fetchAll() : props.groups
+type ItemWithGroupName = WorklistEntry & { group: string }
+const fetchItemsForExport = async (): Promise<ItemWithGroupName[]> => {
+  const groups: WorklistGroup[] = props.fetchAll ? await props.fetchAll() : props.groups
   return groups.flatMap(({ name, items }) => items.map((one) => ({ ...one, group: name })))
 }
-const COLUMNS: ExportColumn<GroupedItem>[] = [
+const COLUMNS: ExportColumn<ItemWithGroupName>[] = [
   ['分组', (one) => one.group],
   ['名称', (one) => one.title],
   ['编号', (one) => one.number],
@@ -57,7 +58,7 @@ const COLUMNS: ExportColumn<GroupedItem>[] = [
   ['备注', (one) => one.when],
   ['处理人', (one) => one.who],
 ]
-const AMOUNT: ExportColumn<GroupedItem> = ['金额（元）', (one) => one.amount, 'money']
+const AMOUNT: ExportColumn<ItemWithGroupName> = ['金额（元）', (one) => one.amount, 'money']
 </script>
 
 <template>
@@ -70,8 +71,8 @@ const AMOUNT: ExportColumn<GroupedItem> = ['金额（元）', (one) => one.amoun
             v-if="group.isFolded"
             type="button"
             class="fold"
-            :aria-expanded="isOpen(group)"
-            @click="toggle(group.name)"
+            :aria-expanded="isGroupExpanded(group)"
+            @click="toggleGroupExpanded(group.name)"
           >
             {{ group.name }} {{ group.items.length }}
           </button>
@@ -82,7 +83,7 @@ const AMOUNT: ExportColumn<GroupedItem> = ['金额（元）', (one) => one.amoun
             ></template
           >
         </h2>
-        <ul v-if="isOpen(group)">
+        <ul v-if="isGroupExpanded(group)">
           <li v-for="one in group.items" :key="one.key">
             <button
               type="button"
@@ -103,7 +104,7 @@ const AMOUNT: ExportColumn<GroupedItem> = ['金额（元）', (one) => one.amoun
         </ul>
       </section>
       <ListExportButtons
-        :rows="fetchRows"
+        :rows="fetchItemsForExport"
         :columns="all.some((one) => one.amount) ? [...COLUMNS, AMOUNT] : COLUMNS"
         class="in-panel"
         small

@@ -1,14 +1,14 @@
 import { postForm, postJson } from '../../common/client'
-import type { Action, Files, Values } from './types'
+import type { PageAction, FilesByField, Values } from './types'
 
 /** Posts an action to `url`, as JSON or as a multipart form if it has files. Throws an ApiError. */
 export const sendAction = async <Answer = { says?: string }>(
   url: string,
-  act: Action,
+  action: PageAction,
   values: Values = {},
-  files: Files = {},
+  files: FilesByField = {},
 ): Promise<Answer> => {
-  const event = { ...values, ...act.with, act: act.event ?? act.key }
+  const event = { ...values, ...action.with, act: action.event ?? action.key }
   if (!Object.values(files).some((list) => list.length))
     return (await postJson(url, event)) as Answer
   const form = new FormData()

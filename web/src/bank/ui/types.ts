@@ -2,19 +2,22 @@ import type { components } from '../../api/bank'
 import type { Tone } from '../../common/StatusBadge.vue'
 
 /** An action that the user may take now: a button, and if needed a form that states its effects. */
-export type Action = components['schemas']['Act']
+export type PageAction = components['schemas']['Act']
 export type Field = components['schemas']['ActField']
 /** A form's input, keyed by field. */
 export type Values = Record<string, string>
-export type Files = Record<string, File[]>
-/** Returns the fields whose `when` condition holds. An empty `is` matches any non-empty answer. */
+export type FilesByField = Record<string, File[]>
+/**
+ * Returns the form fields to show. A field with a `when` condition is shown only if another field
+ * (`when.key`) has one of the values in `when.is`, or any non-blank value if that list is empty.
+ */
 export const askedFields = (fields: Field[], values: Values): Field[] =>
   fields.filter(({ when }) => {
     const answer = (when && values[when.key]) ?? ''
     return !when || (when.is.length ? when.is.includes(answer) : !!answer.trim())
   })
 /** An entry in a history (EventHistory.vue). */
-export interface Event {
+export interface HistoryEvent {
   at: string
   what: string
   by?: string
@@ -22,22 +25,25 @@ export interface Event {
   tone?: 'warn'
 }
 /** An item of any worklist: its state, deadline, assignee and next step. */
-export interface Item {
+export interface WorklistEntry {
   key: string
   title: string
   number?: string
-  /** The item's state. Without a `tone`, this is the item's kind instead. */
+  /**
+   * The item's status, shown as a badge in the colour `tone`. Without a `tone`, this is plain text
+   * that names the kind of item.
+   */
   state?: string
   tone?: Tone
   says?: string
   due?: string
-  /** Text shown instead of a due date, such as 已等 2 天. */
+  /** Text shown instead of a due date, such as how many days the item has waited. */
   when?: string
   who?: string
-  /** Replaces `when` in Excel files and printouts. */
+  /** The item's amount in yuan. Excel exports and printouts show it in a column of its own. */
   amount?: string
 }
-export interface Group<T extends Item = Item> {
+export interface WorklistGroup<T extends WorklistEntry = WorklistEntry> {
   name: string
   items: T[]
   isFolded?: boolean

@@ -1,0 +1,207 @@
+<script setup lang="ts">
+import { computed, watch } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
+import EmptyState from '../common/EmptyState.vue'
+import ListExportButtons from '../common/ListExportButtons.vue'
+import { getDataOrThrow } from '../common/client'
+import { longDate, monthDay } from '../common/format'
+import type { ExportColumn } from '../common/list-export'
+import { useLoad } from '../common/use-load'
+import { session } from '../common/session'
+import { bank } from './api-client'
+import PageHeader from './ui/PageHeader.vue'
+import ViewTabs from './ui/ViewTabs.vue'
+import type { Values } from './ui/types'
+import FigureTable from './reports/FigureTable.vue'
+import PeriodForm from './reports/PeriodForm.vue'
+import { formatYearMonth } from './reports/suit-report'
+import {
+  GROUPING_LABELS,
+  FIGURE_LABELS,
+  PARTS,
+  STEPS,
+  STOCK,
+  buildFigureCells,
+  figureToExportColumn,
+  linkToFigureEvents,
+  sortedRecoveryRows,
+  monthToDatePeriod,
+  buildRecoveryTable,
+  formatRecoveryFigure,
+  presetReportPeriods,
+  withoutUnusedColumns,
+  yearToDatePeriod,
+  type RecoveryGrouping,
+  type RecoveryFigureKey,
+  type RecoveryReportRow,
+} from './reports/recovery-report'
+
+/**
+ * The groupings of the debt recovery report. The report counts each event, such as a payment, on
+ * the day on which it happened.
+ */
+const VIEWS: { key: RecoveryGrouping; name: string }[] = [
+  { key: 'month', name: '按月' },
+  { key: 'branch', name: '按支行' },
+  { key: 'officer', name: '按经办' },
+  { key: 'stage', name: '在办案件' },
+]
+/** The report's period and grouping are in the URL, so that the back button restores them. */
+const route = useRoute()
+const router = useRouter()
+const grouping = computed(() => VIEWS.find(({ key }) => key === route.query.by)?.key ?? 'month')
+const updateUrlQuery = (query: Values) => router.replace({ query: { ...route.query, ...query } })
+const fetchRecoveryReport = ({ from, to }: Values) =>
+  getDataOrThrow(bank.GET('/api/reports/recoveries', { params: { query: { from, to } } }))
+const {
+  data: report,
+  error,
+  reload,
+} = useLoad(() => fetchRecoveryReport(route.query as Values), 60)
+watch([() => route.query.from, () => route.query.to], reload)
+
+const today = computed(() => session.value!.today)
+const period = computed(
+  () => report.value && `${longDate(report.value.from)}至${longDate(report.value.to)}`,
+)
+const title = computed(() =>
+  report.value ? `期间收回 ${formatRecoveryFigure(report.value.total, 'cash')} 元` : '清收报表',
+)
+const columnHeadersFor = (figures: RecoveryFigureKey[]) =>
+  figures.map((figure) => ({ name: FIGURE_LABELS[figure] }))
+
+const SO_FAR: RecoveryFigureKey[] = ['cash', 'principal', 'filed', 'decided', 'awarded', 'fees']
+const soFar = computed(() => {
+  const { to, month_so_far, year_so_far } = report.value!
+  return [
+    { name: formatYearMonth(to.slice(0, 7)), days: monthToDatePeriod(to), figures: month_so_far },
+    { name: `${to.slice(0, 4)}年累计`, days: yearToDatePeriod(to), figures: year_so_far },
+  ].map(({ name, days, figures }) => ({
+    name,
+    cells: buildFigureCells(figures, SO_FAR, (figure) => linkToFigureEvents(days, figure)),
+  }))
+})
+
+const tables = computed((): { name: string; says: string; figures: RecoveryFigureKey[] }[] => {
+  if (grouping.value === 'stage')
+    return [{ name: '在办案件', says: '截至今日，与所选期间无关', figures: STOCK }]
+  const isOfOfficers = grouping.value === 'officer'
+  return [
+    {
+      name: '回款',
+      says: isOfOfficers ? '计入到账当日的经办人' : '按到账日统计',
+      figures: isOfOfficers ? ['receipts', ...PARTS] : ['receipts', ...PARTS, 'rate_cash'],
+    },
+    { name: '起诉、裁判和诉讼费', says: '按收件日、裁判日和缴费日统计', figures: STEPS },
+  ]
+})
+const shown = computed(() =>
+  tables.value.map((table) => ({
+    ...table,
+    figures: withoutUnusedColumns(table.figures, report.value!.total),
+  })),
+)
+const columns = computed<ExportColumn<RecoveryReportRow>[]>(() => [
+  [GROUPING_LABELS[grouping.value], (line) => line.name],
+  ...tables.value.flatMap(({ figures }) => figures.map(figureToExportColumn)),
+])
+</script>
+
+<template>
+  <PageHeader :title="title">
+    <template v-if="report">
+      {{ period }}。今日在办 {{ report.total.open ?? 0 }} 件。
+      <span v-if="report.left" class="soon">数据正在更新，请稍后刷新。</span>
+    </template>
+    <template #do>
+      <PeriodForm :period="report" :check="fetchRecoveryReport" />
+      <ListExportButtons
+        v-if="report?.[grouping].length"
+        :name="grouping === 'stage' ? '在办案件统计' : '清收报表'"
+        :rows="sortedRecoveryRows(report, grouping)"
+        :total="{ key: '', name: '', figures: report.total }"
+        :columns="columns"
+        :filter="grouping === 'stage' ? `截至${longDate(today)}` : period"
+      />
+    </template>
+  </PageHeader>
+  <p class="links no-print">
+    <span class="soft">统计期间</span>
+    <RouterLink
+      v-for="(days, name) in presetReportPeriods(today)"
+      :key="name"
+      :to="{ query: { ...route.query, ...days } }"
+      replace
+      >{{ name }}</RouterLink
+    >
+    <RouterLink class="other" to="/reports/filed">按起诉时间统计</RouterLink>
+  </p>
+  <EmptyState v-if="error" kind="error" title="报表加载失败" :says="error">
+    <el-button size="small" @click="reload">重试</el-button>
+  </EmptyState>
+  <EmptyState v-else-if="!report" kind="loading" />
+  <template v-else>
+    <section class="panel so-far">
+      <FigureTable
+        :head="`截至${monthDay(report.to)}`"
+        :columns="columnHeadersFor(SO_FAR)"
+        :rows="soFar"
+        label="当月和当年"
+      />
+    </section>
+    <p v-if="report.total.undated_fees" class="note">
+      <RouterLink :to="linkToFigureEvents(report, 'undated_fees')"
+        >另有
+        {{ formatRecoveryFigure(report.total, 'undated_fees') }} 元诉讼费的缴费日期不明</RouterLink
+      >，未计入任何期间。
+    </p>
+    <ViewTabs
+      :model-value="grouping"
+      :views="VIEWS"
+      label="分组方式"
+      @update:model-value="(by) => updateUrlQuery({ by })"
+    />
+    <EmptyState
+      v-if="!report[grouping].length"
+      kind="empty"
+      :title="grouping === 'stage' ? '暂无在办案件' : '该期间无回款、起诉和裁判'"
+      says="法院收件后，案件计入报表。"
+    />
+    <template v-for="{ name, says, figures } in shown" v-else :key="name">
+      <h2>
+        {{ name }} <span class="note">{{ says }}</span>
+      </h2>
+      <section class="panel">
+        <FigureTable
+          :head="GROUPING_LABELS[grouping]"
+          :columns="columnHeadersFor(figures)"
+          :rows="buildRecoveryTable(report, grouping, figures)"
+          :label="name"
+        />
+      </section>
+    </template>
+  </template>
+</template>
+
+<style scoped>
+.links {
+  display: flex;
+  margin-bottom: var(--s3);
+}
+.links a {
+  margin-left: var(--s4);
+}
+.links .other {
+  margin-left: auto;
+}
+.so-far {
+  margin-bottom: var(--s3);
+}
+h2 {
+  margin: 16px 0 8px;
+}
+h2 .note {
+  margin-left: 8px;
+  font-weight: 400;
+}
+</style>

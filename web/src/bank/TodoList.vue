@@ -1,0 +1,352 @@
+<script setup lang="ts">
+import { computed, nextTick, ref, watch } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
+import EmptyState from '../common/EmptyState.vue'
+import { getDataOrThrow } from '../common/client'
+import { formatDateWithYearIfFar, daysBetween, monthDay, chineseWeekday } from '../common/format'
+import { useKeyboardShortcuts } from '../common/keyboard'
+import ListExportButtons from '../common/ListExportButtons.vue'
+import { joinFilterLabels, type ExportColumn } from '../common/list-export'
+import { bank } from './api-client'
+import TodoRow from './todos/TodoRow.vue'
+import TwoWeekCalendar from './todos/TwoWeekCalendar.vue'
+import ReassignTodosForm from './todos/ReassignTodosForm.vue'
+import JobsAndUpdatesPanel from './todos/JobsAndUpdatesPanel.vue'
+import WorklistDeadlines from './todos/WorklistDeadlines.vue'
+import { useSeenDeadlineReporting } from './todos/report-seen-deadlines'
+import { usePolledData } from './polling'
+import PageHeader from './ui/PageHeader.vue'
+import { useMenuCounts, type TodoItem, type TodoOverview } from './menu-counts'
+
+/** The number of to-do rows, or of loans in a grouped row, that each click on "show more" adds. */
+const ROWS_PER_LOAD = 100
+const LISTED_MAX = 100_000
+const LISTED_DAYS = 30
+const route = useRoute()
+const router = useRouter()
+const menuCounts = useMenuCounts()
+
+// The filters and the expanded row are in the URL, so that they are restored when the user returns
+// from another page.
+const getQueryParam = (name: string) => route.query[name]?.toString()
+const updateUrlQuery = (change: Record<string, string | undefined>) =>
+  void router.replace({ query: { ...route.query, ...change } })
+const whose = computed(() => (getQueryParam('duties') === 'all' ? 'all' : 'mine'))
+const day = computed(() => getQueryParam('on'))
+const opened = computed(() => getQueryParam('open'))
+const limits = ref<{ rows?: number; loans?: number }>({})
+const query = computed(
+  () => ({ duties: whose.value, on: day.value, open: opened.value, ...limits.value }) as const,
+)
+const loaded = usePolledData<TodoOverview>(
+  () => `/api/today?${new URLSearchParams(JSON.parse(JSON.stringify(query.value)) as never)}`,
+  () => bank.GET('/api/today', { params: { query: query.value } }),
+)
+const { data: today, error } = loaded
+const markReloadAsUserTriggered = useSeenDeadlineReporting(loaded)
+const reloadTodoList = () => (markReloadAsUserTriggered(), loaded.reload())
+watch(query, () => route.path === '/today' && reloadTodoList())
+
+/**
+ * The to-do items in the server's groups, by due date. Suits whose records have changed come right
+ * after today's deadlines, because they must not proceed unchanged.
+ */
+const groups = computed(() =>
+  (today.value?.duty_groups ?? []).map((group) => {
+    const duties = today.value!.duties!.filter((duty) => duty.group === group.name)
+    return { ...group, duties, unlisted: group.rows - duties.length }
+  }),
+)
+const work = computed(() => today.value?.work_due ?? [])
+const heading = computed(() => {
+  if (!today.value) return '待办事项'
+  const must = today.value.due_now
+  if (must) return `${must} 项待办须今日办结`
+  if (today.value.unseen) return '期限计算尚未完成'
+  return whose.value === 'mine' ? '本人今日无到期事项' : '今日无到期事项'
+})
+const context = computed(() => {
+  const { today: now, duty_counts, next } = today.value!
+  const changed = duty_counts!.changed ? `${duty_counts!.changed} 件案件的记录有变更。` : ''
+  const showsNextDeadline = !duty_counts!.must && next && next.date > now
+  // Far ahead, the server knows only the deadlines for fees, supplements and hearings. The text for
+  // a distant deadline therefore names these three kinds.
+  const of = next && daysBetween(now, next.date) > LISTED_DAYS ? '缴费、补正、开庭的' : ''
+  const coming = showsNextDeadline
+    ? `${of}下一期限为 ${formatDateWithYearIfFar(now, next.date)}。`
+    : ''
+  return `${monthDay(now)}，星期${chineseWeekday(now)}。${changed}${coming}`
+})
+
+const reassigningKey = ref('')
+const statusMessage = ref('')
+const onTodosReassigned = (message: string) => {
+  reassigningKey.value = ''
+  statusMessage.value = message
+  void Promise.all([reloadTodoList(), menuCounts.reload()])
+}
+const setAssigneeFilter = (showsEveryone: boolean) =>
+  updateUrlQuery({ duties: showsEveryone ? 'all' : undefined })
+const toggleTodoExpanded = (todo: TodoItem) => {
+  limits.value = { rows: limits.value.rows }
+  updateUrlQuery({ open: opened.value === todo.key ? undefined : todo.key })
+}
+
+const cursor = ref('')
+const order = computed(() =>
+  groups.value.flatMap((group) => group.duties.flatMap((duty) => [duty, ...(duty.loans ?? [])])),
+)
+const chosen = computed(() => order.value.find((duty) => duty.key === cursor.value))
+const moveRowCursor = async (step: number) => {
+  const at = order.value.findIndex((duty) => duty.key === cursor.value)
+  cursor.value = order.value[Math.max(0, at + step)]?.key ?? cursor.value
+  await nextTick()
+  // Focus the row, so that Enter acts on it and not on the button that was pressed last.
+  document.querySelector<HTMLElement>('.duty.cursor')?.focus()
+}
+useKeyboardShortcuts({
+  j: () => moveRowCursor(1),
+  k: () => moveRowCursor(-1),
+  m: () => setAssigneeFilter(whose.value === 'mine'),
+  ' ': () => chosen.value && chosen.value.n > 1 && toggleTodoExpanded(chosen.value),
+  Enter: () => {
+    if (chosen.value?.to) void router.push(chosen.value.to)
+    else if (chosen.value) toggleTodoExpanded(chosen.value)
+  },
+  Escape: () => {
+    if (reassigningKey.value) reassigningKey.value = ''
+    else updateUrlQuery(opened.value ? { open: undefined } : { on: undefined })
+  },
+})
+const shared = computed(() => ({ whose: whose.value, cursor: cursor.value }) as const)
+
+const COLUMNS: ExportColumn<Partial<TodoItem>>[] = [
+  ['截止日期', (duty) => duty.on, 'date'],
+  ['事项', (duty) => duty.kind],
+  ['当事人', (duty) => duty.who],
+  ['合同号', (duty) => duty.contract_no],
+  ['金额类别', (duty) => duty.amount_label],
+  ['金额（元）', (duty) => duty.amount, 'money'],
+  ['说明', (duty) => duty.says],
+  ['处理人', (duty) => duty.owner],
+]
+/** Fetches the full to-do list for export, with grouped items expanded to one row for each loan. */
+const fetchAllTodosForExport = async (): Promise<Partial<TodoItem>[]> => {
+  const fullQuery = { ...query.value, open: 'all', rows: LISTED_MAX, loans: LISTED_MAX }
+  const { duties = [] } = await getDataOrThrow(
+    bank.GET('/api/today', { params: { query: fullQuery } }),
+  )
+  return [
+    ...work.value.map(({ on, what, key }) => ({ on, kind: what, says: key })),
+    ...duties.flatMap((duty) => (duty.loans?.length ? duty.loans : [duty])),
+  ]
+}
+</script>
+
+<template>
+  <PageHeader :title="heading">
+    <template v-if="today">{{ context }}</template>
+    <template #do>
+      <button
+        v-if="today?.duty_counts?.own"
+        type="button"
+        class="link"
+        :aria-expanded="reassigningKey === 'mine'"
+        @click="reassigningKey = reassigningKey === 'mine' ? '' : 'mine'"
+      >
+        转办我的待办
+      </button>
+      <ListExportButtons
+        v-if="groups.length || work.length"
+        name="待办事项"
+        :rows="fetchAllTodosForExport"
+        :columns="COLUMNS"
+        :filter="
+          joinFilterLabels(whose === 'mine' ? '本人' : '全部', day, today?.unseen && '尚不完整')
+        "
+      />
+      <div class="whose" role="group" aria-label="待办范围">
+        <button type="button" :aria-pressed="whose === 'mine'" @click="setAssigneeFilter(false)">
+          我的</button
+        ><button type="button" :aria-pressed="whose === 'all'" @click="setAssigneeFilter(true)">
+          全部 <kbd>M</kbd>
+        </button>
+      </div>
+    </template>
+  </PageHeader>
+  <EmptyState
+    v-if="error"
+    class="panel above"
+    kind="error"
+    title="待办事项加载失败"
+    :says="error + (today ? ' 以下为上次加载的内容。' : '')"
+  >
+    <el-button @click="reloadTodoList">重试</el-button>
+  </EmptyState>
+  <section v-if="!today && !error" class="panel"><EmptyState kind="loading" /></section>
+  <EmptyState
+    v-if="today?.unseen"
+    class="panel above"
+    kind="partial"
+    title="列表尚不完整"
+    :says="`另有 ${today.unseen} 笔贷款正在计算期限，完成后陆续列出。`"
+  />
+  <div v-if="today" class="day">
+    <div class="stack list">
+      <ReassignTodosForm
+        v-if="reassigningKey === 'mine'"
+        class="panel"
+        duty="mine"
+        :whose="whose"
+        @done="onTodosReassigned"
+        @close="reassigningKey = ''"
+      />
+      <p v-if="statusMessage" class="soft no-print" role="status">{{ statusMessage }}</p>
+      <p v-if="day" class="soft">
+        仅显示 {{ monthDay(day) }}。<button
+          type="button"
+          class="link no-print"
+          @click="updateUrlQuery({ on: undefined })"
+        >
+          查看全部日期
+        </button>
+      </p>
+      <WorklistDeadlines v-if="work.length" :items="work" />
+      <section v-if="groups.length" class="panel">
+        <template v-for="group in groups" :key="group.name">
+          <h2>{{ group.title }}</h2>
+          <ul :aria-label="group.title">
+            <TodoRow
+              v-for="duty in group.duties"
+              :key="duty.key"
+              v-model:reassigning-key="reassigningKey"
+              v-bind="shared"
+              :duty="duty"
+              @toggle="toggleTodoExpanded(duty)"
+              @more="limits = { ...limits, loans: duty.loans!.length + ROWS_PER_LOAD }"
+              @handed="onTodosReassigned"
+            />
+          </ul>
+          <p v-if="group.unlisted" class="rest">
+            本组共 {{ group.n }} 件，另有 {{ group.unlisted }} 行未列出。<button
+              type="button"
+              class="link no-print"
+              @click="limits = { ...limits, rows: group.duties.length + ROWS_PER_LOAD }"
+            >
+              再显示 {{ Math.min(ROWS_PER_LOAD, group.unlisted) }} 行
+            </button>
+          </p>
+        </template>
+      </section>
+      <section v-else-if="!today.unseen && !work.length" class="panel">
+        <h2 class="sr">待办列表</h2>
+        <EmptyState
+          kind="empty"
+          :title="day ? '该日无到期事项' : '暂无待办事项'"
+          says="30 天内到期的时效、保证期间、缴费、补正、开庭、上诉和执行事项将自动在此列示。"
+        />
+      </section>
+    </div>
+    <TwoWeekCalendar
+      class="weeks"
+      :today="today"
+      :chosen="day"
+      @choose="updateUrlQuery({ on: $event })"
+    />
+    <aside class="stack beside no-print">
+      <p class="note">
+        {{
+          today.has_reminders
+            ? '到期前无人查看的，系统将发送消息提醒；当日到期仍未办理的，下午再次提醒。'
+            : '未配置消息提醒：请每个工作日查看本页。'
+        }}
+      </p>
+      <JobsAndUpdatesPanel :today="today" />
+    </aside>
+  </div>
+</template>
+
+<style scoped>
+.day {
+  display: grid;
+  grid-template: 'list weeks' auto 'list beside' 1fr / minmax(0, 1fr) 320px;
+  gap: var(--s4);
+  align-items: start;
+}
+.list {
+  grid-area: list;
+  grid-template-columns: minmax(0, 1fr);
+}
+.weeks {
+  grid-area: weeks;
+}
+.beside {
+  grid-area: beside;
+}
+.beside .note {
+  padding: 0 4px;
+}
+.above {
+  margin-bottom: var(--s4);
+}
+.list h2:not(.sr) {
+  padding: 9px var(--s4) 7px;
+  border-top: 1px solid var(--line);
+  border-bottom: 1px solid var(--line);
+  font-size: var(--t-table);
+  color: var(--ink-2);
+  background: var(--sunk);
+}
+.list h2:not(.sr):first-child {
+  border-top: 0;
+  border-radius: var(--radius-panel) var(--radius-panel) 0 0;
+}
+.rest {
+  padding: 9px var(--s4);
+  border-top: 1px solid var(--line);
+  color: var(--ink-2);
+  font-size: var(--t-table);
+}
+.whose {
+  display: flex;
+  margin-left: var(--s2);
+}
+.whose button {
+  height: 32px;
+  padding: 0 14px;
+  border: 1px solid var(--line-strong);
+  background: var(--paper);
+  cursor: pointer;
+}
+.whose button:first-child {
+  border-radius: var(--radius) 0 0 var(--radius);
+}
+.whose button:last-child {
+  border-left: 0;
+  border-radius: 0 var(--radius) var(--radius) 0;
+}
+.whose [aria-pressed='true'] {
+  background: var(--brand-soft);
+  color: var(--brand-dark);
+  font-weight: 600;
+}
+kbd {
+  padding: 0 4px;
+  border: 1px solid var(--line-strong);
+  border-radius: 3px;
+  background: var(--paper);
+  color: var(--ink-3);
+  font: 11px/16px var(--sans);
+}
+@media (max-width: 1100px) {
+  .day {
+    grid-template: 'weeks' 'list' 'beside' / minmax(0, 1fr);
+  }
+}
+@media print {
+  .day,
+  .list {
+    display: block;
+  }
+}
+</style>

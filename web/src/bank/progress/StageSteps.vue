@@ -1,0 +1,66 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { formatShortDate } from '../ui/short-date'
+import type { CaseProgressStep } from './types'
+
+/**
+ * The steps of one stage, newest first. A long list is folded, except for steps with a document.
+ */
+const props = defineProps<{ steps: CaseProgressStep[] }>()
+const FEW = 4
+const isOpen = ref(false)
+const shown = computed(() =>
+  props.steps.filter((step, i) => isOpen.value || i < FEW || step.papers.length),
+)
+</script>
+
+<template>
+  <ol v-if="steps.length" class="steps">
+    <li v-for="(step, i) in shown" :key="i">
+      <time class="num" :datetime="step.on"
+        >{{ step.on && formatShortDate(step.on) }} {{ step.hour }}</time
+      >
+      <p>
+        {{ step.what }}
+        <span v-if="step.says" class="note">{{ step.says }}</span>
+        <span v-if="step.is_entered" class="note">本行登记</span>
+        <template v-for="(paper, k) in step.papers" :key="k">
+          <a v-if="paper.report_pdf" :href="paper.report_pdf" download>证据核验报告</a>
+          <a v-else-if="paper.href" :href="paper.href" download>{{ paper.name }}</a>
+          <span v-else class="note">{{ paper.name }}（尚未从法院取回）</span>
+        </template>
+      </p>
+    </li>
+    <li v-if="shown.length < steps.length">
+      <button type="button" class="link" @click="isOpen = true">
+        更早的 {{ steps.length - shown.length }} 条
+      </button>
+    </li>
+  </ol>
+</template>
+
+<style scoped>
+.steps {
+  display: grid;
+  grid-template-columns: auto minmax(0, 1fr);
+  gap: 4px 16px;
+  font-size: var(--t-table);
+}
+li {
+  display: contents;
+}
+time {
+  color: var(--ink-3);
+  white-space: nowrap;
+}
+p {
+  overflow-wrap: anywhere;
+}
+p > * {
+  margin-left: 8px;
+}
+button {
+  grid-column: 1 / -1;
+  justify-self: start;
+}
+</style>

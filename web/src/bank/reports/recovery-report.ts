@@ -1,0 +1,176 @@
+import type { components } from '../../api/bank'
+import { formatYuan } from '../../common/format'
+import type { ExportColumn } from '../../common/list-export'
+import {
+  withDisplayNames,
+  formatPercentage,
+  type FigureTableRow,
+  type ReportPeriod,
+} from './suit-report'
+
+type ApiSchemas = components['schemas']
+export type RecoveryReportData = ApiSchemas['RecoveryReport']
+export type RecoveryReportRow = ApiSchemas['RecoveryLine']
+type RecoveryFigures = ApiSchemas['RecoveryFigures']
+export type RecoveryFigureKey = Exclude<keyof RecoveryFigures, 'rate_base'>
+
+export const GROUPING_LABELS = { month: '月份', branch: '支行', officer: '经办人', stage: '阶段' }
+export type RecoveryGrouping = keyof typeof GROUPING_LABELS
+
+/** The column header for each figure. `rate_cash` is an amount, but is shown as a recovery rate. */
+export const FIGURE_LABELS: Record<RecoveryFigureKey, string> = {
+  receipts: '回款（笔）',
+  cash: '收回（元）',
+  principal: '本金（元）',
+  interest: '利息（元）',
+  costs: '费用（元）',
+  excess: '多收（元）',
+  unsplit: '待分配（元）',
+  rate_cash: '累计收回率（%）',
+  filed: '起诉（件）',
+  claimed: '起诉金额（元）',
+  decided: '裁判（件）',
+  unentered: '判项未登记（件）',
+  awarded: '裁判金额（元）',
+  fees: '缴纳诉讼费（元）',
+  undated_fees: '缴费日期不明（元）',
+  open: '在办（件）',
+  uncounted: '欠款不明（件）',
+  owed: '当前欠款（元）',
+  owed_principal: '其中本金（元）',
+}
+export const PARTS: RecoveryFigureKey[] = [
+  'cash',
+  'principal',
+  'interest',
+  'costs',
+  'excess',
+  'unsplit',
+]
+export const STEPS: RecoveryFigureKey[] = [
+  'filed',
+  'claimed',
+  'decided',
+  'awarded',
+  'unentered',
+  'fees',
+]
+export const STOCK: RecoveryFigureKey[] = ['open', 'owed', 'owed_principal', 'uncounted']
+
+const COUNTS: RecoveryFigureKey[] = [
+  'receipts',
+  'filed',
+  'decided',
+  'unentered',
+  'open',
+  'uncounted',
+]
+/**
+ * For each sum, the keys of two counts: the events whose amount is unknown, and all events. If the
+ * two counts are equal, the sum is shown as unknown.
+ */
+const EVENT_COUNTS_BY_SUM: Partial<
+  Record<RecoveryFigureKey, [RecoveryFigureKey, RecoveryFigureKey]>
+> = {
+  awarded: ['unentered', 'decided'],
+  owed: ['uncounted', 'open'],
+  owed_principal: ['uncounted', 'open'],
+}
+const recoveryFigureValue = (
+  figures: RecoveryFigures,
+  figure: RecoveryFigureKey,
+): string | number | undefined => {
+  if (figure === 'rate_cash') return formatPercentage(figures.rate_cash, figures.rate_base)
+  const [unknown, all] = EVENT_COUNTS_BY_SUM[figure]?.map((count) => figures[count]) ?? []
+  if (unknown && unknown === all) return undefined
+  // A filed suit lacks a claimed amount only if it was drafted outside this system. The amount is
+  // then unknown, not zero.
+  if (figure === 'claimed' && figures.filed) return figures.claimed
+  return figures[figure] ?? (COUNTS.includes(figure) ? 0 : '0.00')
+}
+export const formatRecoveryFigure = (
+  figures: RecoveryFigures,
+  figure: RecoveryFigureKey,
+): string => {
+  const value = recoveryFigureValue(figures, figure) ?? '—'
+  return typeof value === 'string' && value !== '—' ? formatYuan(value) : String(value)
+}
+export const figureToExportColumn = (
+  figure: RecoveryFigureKey,
+): ExportColumn<{ figures: RecoveryFigures }> => [
+  FIGURE_LABELS[figure],
+  (row) => recoveryFigureValue(row.figures, figure),
+  COUNTS.includes(figure) ? 'number' : 'money',
+]
+/** Drops the columns for unusual cases, such as overpayments, if the report has no such case. */
+export const withoutUnusedColumns = (
+  figures: RecoveryFigureKey[],
+  total: RecoveryFigures,
+): RecoveryFigureKey[] =>
+  figures.filter(
+    (figure) =>
+      figure in total || !['excess', 'unsplit', 'unentered', 'uncounted'].includes(figure),
+  )
+
+/**
+ * Returns the report's rows: months and stages in the server's order, and other groupings by cash
+ * recovered, the largest first.
+ */
+export const sortedRecoveryRows = (
+  report: RecoveryReportData,
+  grouping: RecoveryGrouping,
+): RecoveryReportRow[] =>
+  withDisplayNames(report[grouping], grouping).sort((a, b) =>
+    grouping === 'month' ? 0 : Number(b.figures.cash ?? 0) - Number(a.figures.cash ?? 0),
+  )
+
+/**
+ * Returns the link to the list of payments, filings or other events that make up one figure. The
+ * figure is that of `row`, or the report's total if `row` is absent.
+ */
+export const linkToFigureEvents = (
+  { from, to }: ReportPeriod,
+  figure: RecoveryFigureKey,
+  by?: RecoveryGrouping,
+  row?: RecoveryReportRow,
+) => ({
+  path: '/reports/events',
+  query: { from, to, figure, ...(row && { by, key: row.key, name: row.name }) },
+})
+export const buildFigureCells = (
+  figures: RecoveryFigures,
+  columns: RecoveryFigureKey[],
+  link: (figure: RecoveryFigureKey) => FigureTableRow['to'],
+): FigureTableRow['cells'] =>
+  columns.map((figure) => ({
+    text: formatRecoveryFigure(figures, figure),
+    to: figure in figures && figure !== 'rate_cash' ? link(figure) : undefined,
+  }))
+export const buildRecoveryTable = (
+  report: RecoveryReportData,
+  grouping: RecoveryGrouping,
+  columns: RecoveryFigureKey[],
+): FigureTableRow[] =>
+  [...sortedRecoveryRows(report, grouping), undefined].map((row) => ({
+    name: row?.name ?? '合计',
+    isSum: !row,
+    cells: buildFigureCells(row?.figures ?? report.total, columns, (figure) =>
+      linkToFigureEvents(report, figure, grouping, row),
+    ),
+  }))
+
+export const monthToDatePeriod = (to: string): ReportPeriod => ({
+  from: `${to.slice(0, 7)}-01`,
+  to,
+})
+export const yearToDatePeriod = (to: string): ReportPeriod => ({
+  from: `${to.slice(0, 4)}-01-01`,
+  to,
+})
+const dayBefore = (day: string) => new Date(Date.parse(day) - 1).toISOString().slice(0, 10)
+export const presetReportPeriods = (today: string): Record<string, ReportPeriod> => ({
+  本月: monthToDatePeriod(today),
+  上月: monthToDatePeriod(dayBefore(monthToDatePeriod(today).from)),
+  本年: yearToDatePeriod(today),
+  上年: yearToDatePeriod(dayBefore(yearToDatePeriod(today).from)),
+})

@@ -1,0 +1,43 @@
+import { computed, onUnmounted, ref, watch, type Ref } from 'vue'
+import { CURRENT_CAPTIONS } from '../../common/client'
+import { hasPermission, session } from '../../common/session'
+
+const EVERY_MS = 10_000
+const NOTHING = { questions: 0, stopped: 0, scans: 0 }
+const waiting = ref(NOTHING)
+const title = document.title
+
+const refreshAttentionCounts = async (): Promise<void> => {
+  if (!hasPermission('robot.read')) return
+  const answer = await fetch('/api/robots/waiting', {
+    headers: { ...CURRENT_CAPTIONS, 'X-Unattended': '1' },
+  }).catch(() => undefined)
+  if (answer?.status === 401) {
+    waiting.value = NOTHING
+    document.title = `请重新登录 - ${title}`
+    return
+  }
+  if (!answer?.ok) return
+  waiting.value = (await answer.json()) as typeof NOTHING
+  const n = waiting.value.questions
+  document.title = n ? `（${n}）机器人待应答 - ${title}` : title
+}
+
+/**
+ * Returns the number of robot questions, stopped tasks and scans that need a person. Open questions
+ * are also counted in the browser tab's title, so polling continues while the tab is hidden.
+ * Polling does not extend the session. When the session expires, the title asks the user to sign in
+ * again.
+ */
+export const useRobotAttentionCount = (): Ref<number> => {
+  watch(session, () => void refreshAttentionCounts(), { immediate: true })
+  const timer = setInterval(() => void refreshAttentionCounts(), EVERY_MS)
+  onUnmounted(() => clearInterval(timer))
+  return computed(() => waiting.value.questions + waiting.value.stopped + waiting.value.scans)
+}
+
+/** The number of scans that await confirmation, from the menu's last poll. */
+export const useUnconfirmedScanCount = (): Ref<number> => {
+  void refreshAttentionCounts()
+  return computed(() => waiting.value.scans)
+}
