@@ -13,7 +13,7 @@ static enum dictionary_value_type dictionary_type_of_field(const struct flow_run
     return word == NULL ? WORD_TEXT : word->type;
 }
 
-/* Returns true if `haystack`, a JSON string, array or object, contains `search_key`. */
+/* Returns true if `haystack`, a JSON string, array or object, contains `search_term`. */
 static bool json_contains_search_term(const json_t *haystack, const json_t *search_term)
 {
     const char *key;

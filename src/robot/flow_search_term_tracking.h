@@ -4,6 +4,6 @@
 #pragma once
 #include "robot/flow_runner_internal.h"
 
-/* Updates p->search_key, the value that the flow last searched for, or clears it if the action
+/* Updates the search term, the value that the flow last searched for, or clears it if the action
  * moves to another record. Call this before each action. */
 void flow_track_search_term(struct flow_runner *p, const struct flow_action *a);

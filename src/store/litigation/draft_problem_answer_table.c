@@ -12,7 +12,7 @@ enum gz_err draft_problem_answer_row_add(struct db *db, const struct draft_probl
 }
 
 enum gz_err draft_problem_answer_rows_visit(struct db *db, int64_t matter_id,
-                                            open_item_answer_visitor visit, void *ctx)
+                                            draft_problem_answer_visitor visit, void *ctx)
 {
     enum gz_err e;
     DB_QUERY(q, db, "SELECT matter_id, sealed FROM demand_answer" OF_LOAN " ORDER BY id",

@@ -13,7 +13,7 @@ struct draft_problem_answer_row {
 enum gz_err draft_problem_answer_row_add(struct db *db, const struct draft_problem_answer_row *a);
 /* Receives one answer to a problem of a draft suit. draft_problem_answer_rows_visit calls it for
  * each of a loan's answers, oldest first. */
-typedef enum gz_err (*open_item_answer_visitor)(void                                  *ctx,
-                                                const struct draft_problem_answer_row *a);
+typedef enum gz_err (*draft_problem_answer_visitor)(void                                  *ctx,
+                                                    const struct draft_problem_answer_row *a);
 enum gz_err draft_problem_answer_rows_visit(struct db *db, int64_t matter_id,
-                                            open_item_answer_visitor visit, void *ctx);
+                                            draft_problem_answer_visitor visit, void *ctx);

@@ -1,4 +1,4 @@
-"""Asks the server to export a list as an Excel file, as web/src/common/list-output.ts does."""
+"""Asks the server to export a list as an Excel file, as web/src/common/list-export.ts does."""
 import json
 from typing import Any
 

@@ -1,12 +1,17 @@
 // Filtering and sorting of the bank's list of suits and of the court's inbox.
 import { expect, test } from 'vitest'
-import { matches, rowOfLoan, rowOfSuit } from '../../src/bank/suits/rows'
-import { CASE_STATES, CHANGED, listStateOf, stateOf } from '../../src/common/states'
+import { matchesSuitListFilter, loanToListRow, suitToListRow } from '../../src/bank/suits/rows'
+import {
+  CASE_STATES,
+  RECORDS_CHANGED_BADGE,
+  filingListBadge,
+  suitStateBadge,
+} from '../../src/common/case-states'
 import { inOrder, filingPath } from '../../src/court/filings/queue'
 
 const TODAY = '2026-03-01'
 const expiry = { on: '2026-03-31' }
-const loan = rowOfLoan({
+const loan = loanToListRow({
   id: 'a',
   borrower: '王五',
   contract_no: 'LS2025-07',
@@ -14,7 +19,7 @@ const loan = rowOfLoan({
   result: 'ready',
   expiry,
 })
-const suit = rowOfSuit({
+const suit = suitToListRow({
   reference: 'S1',
   state: 'approved',
   sub_branch: '西区',
@@ -22,7 +27,9 @@ const suit = rowOfSuit({
   filed: { stage: 'filed', case_number: '（2026）鲁9922民初7号' },
 })
 const found = (filter) =>
-  [loan, suit].filter((row) => matches(row, { view: 'all', ...filter }, TODAY)).map((r) => r.key)
+  [loan, suit]
+    .filter((row) => matchesSuitListFilter(row, { view: 'all', ...filter }, TODAY))
+    .map((r) => r.key)
 
 test.each([
   [{}, ['a', 'S1']],
@@ -51,28 +58,35 @@ test.each([
   ['paid', undefined, 'ended'],
   ['rejected', undefined, 'ended'],
 ])('a suit in the stage %s that is owed %j is under the tab %s', (code, owed, view) =>
-  expect(rowOfSuit({ state: 'approved', progress: { code }, owed }).view).toBe(view),
+  expect(suitToListRow({ state: 'approved', progress: { code }, owed }).view).toBe(view),
 )
 
 test('a dropped suit has neither a state nor a deadline', () => {
-  expect(stateOf({ state: 'dropped', filed: { stage: 'filed' } })).toBeUndefined()
-  expect(rowOfSuit({ state: 'dropped', expiry }).expiry).toBeUndefined()
+  expect(suitStateBadge({ state: 'dropped', filed: { stage: 'filed' } })).toBeUndefined()
+  expect(suitToListRow({ state: 'dropped', expiry }).expiry).toBeUndefined()
 })
 
 test('changed records replace the state only until the suit is filed', () => {
   const approved = { state: 'approved' }
-  expect(stateOf(approved)).toBe(CASE_STATES.ready)
-  expect(stateOf({ ...approved, is_changed: true })).toBe(CHANGED)
-  expect(stateOf({ ...approved, is_changed: true, filed: { stage: 'fee' } })).toBe(CASE_STATES.fee)
+  expect(suitStateBadge(approved)).toBe(CASE_STATES.ready)
+  expect(suitStateBadge({ ...approved, is_changed: true })).toBe(RECORDS_CHANGED_BADGE)
+  expect(suitStateBadge({ ...approved, is_changed: true, filed: { stage: 'fee' } })).toBe(
+    CASE_STATES.fee,
+  )
 })
 
 test('a concluded case shows its stage, and is not green without one', () => {
   const progress = { code: 'enforceable', label: '待申请执行', tone: 'warn' }
   const shown = { word: '待申请执行', tone: 'warn' }
-  expect(stateOf({ state: 'approved', filed: { stage: 'concluded' }, progress })).toEqual(shown)
-  expect(listStateOf({ stage: 'concluded', progress })).toEqual({ key: 'enforceable', ...shown })
-  expect(listStateOf({ stage: 'fee', progress }).key).toBe('fee')
-  expect(listStateOf({ stage: 'concluded' }).tone).not.toBe('ok')
+  expect(suitStateBadge({ state: 'approved', filed: { stage: 'concluded' }, progress })).toEqual(
+    shown,
+  )
+  expect(filingListBadge({ stage: 'concluded', progress })).toEqual({
+    key: 'enforceable',
+    ...shown,
+  })
+  expect(filingListBadge({ stage: 'fee', progress }).key).toBe('fee')
+  expect(filingListBadge({ stage: 'concluded' }).tone).not.toBe('ok')
 })
 
 test('the inbox is sorted by deadline, then by warnings, then by arrival', () => {

@@ -1,21 +1,21 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { citedInFull } from '../../common/citation'
+import { expandLawCitations } from '../../common/law-citation'
 import { daysBetween, longDate } from '../../common/format'
 import { session } from '../../common/session'
 import ActionButtons from '../ui/ActionButtons.vue'
 import DeadlineBadge from '../ui/DeadlineBadge.vue'
-import { day } from '../ui/day'
-import { NEAR_DAYS, type Deadline, type RunAction } from './types'
+import { formatShortDate } from '../ui/short-date'
+import { NEAR_DAYS, type Deadline, type ActionHandler } from './types'
 
 /**
- * One deadline: the right, the date, the effect of missing it, and the actions that meet or renew
- * it.
+ * Shows one deadline: its kind, its date, the consequence of missing it, and the actions that meet
+ * or extend it.
  */
-const props = defineProps<{ row: Deadline; run?: RunAction; isMarked?: boolean }>()
+const props = defineProps<{ row: Deadline; run?: ActionHandler; isMarked?: boolean }>()
 
-const acts = computed(() => props.row.acts?.filter((act) => !act.is_past) ?? [])
+const acts = computed(() => props.row.acts?.filter((action) => !action.is_past) ?? [])
 const about = computed(() => {
   const { note, party, thing, suit_name } = props.row
   return [party, thing, note && `借据 ${note}`].filter(Boolean).join('，') || suit_name
@@ -60,13 +60,15 @@ const other = computed(() => {
     </div>
     <div>
       <p v-if="row.state !== 'held'">{{ row.who === 'party' ? '对方：' : '' }}{{ row.todo }}</p>
-      <p class="note">逾期后果：{{ row.loss }}。依据：{{ citedInFull(row.law) }}</p>
+      <p class="note">逾期后果：{{ row.loss }}。依据：{{ expandLawCitations(row.law) }}</p>
       <p v-if="row.at_stake" class="urgent">
         如本案撤诉或被驳回起诉，{{ row.at_stake }}项权利的期限已届满。
       </p>
       <p v-if="row.motion" class="soon">{{ row.motion }}</p>
       <p v-if="row.waits_for_review" class="soon">已申请放弃办理，待复核；同意前照常提醒。</p>
-      <p v-if="row.rests_until" class="soft">已询问，{{ day(row.rests_until) }}再次询问。</p>
+      <p v-if="row.rests_until" class="soft">
+        已询问，{{ formatShortDate(row.rests_until) }}再次询问。
+      </p>
     </div>
     <ActionButtons v-if="run && acts.length" :acts="acts" quiet :run="run" />
   </li>

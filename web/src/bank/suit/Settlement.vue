@@ -2,25 +2,25 @@
 import { computed, watch } from 'vue'
 import EmptyState from '../../common/EmptyState.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { unwrap } from '../../common/client'
-import { longDate, yuan } from '../../common/format'
-import { useLoad } from '../../common/load'
-import { bank } from '../client'
+import { getDataOrThrow } from '../../common/client'
+import { longDate, formatYuan } from '../../common/format'
+import { useLoad } from '../../common/use-load'
+import { bank } from '../api-client'
 import ActionButtons from '../ui/ActionButtons.vue'
 import DeadlineBadge from '../ui/DeadlineBadge.vue'
 import EventHistory from '../ui/EventHistory.vue'
 import { sendAction } from '../ui/send-action'
-import type { Action, Values } from '../ui/types'
+import type { PageAction, Values } from '../ui/types'
 
 /**
  * The settlement tab (和解): the pending offer, the agreed plan with its payments, and the history.
  */
-const props = defineProps<{ loan: string; seen?: unknown }>()
+const props = defineProps<{ loan: string; reloadTrigger?: unknown }>()
 const emit = defineEmits<{ changed: [] }>()
 const { data, error, reload } = useLoad(() =>
-  unwrap(bank.GET('/api/settlements/{id}', { params: { path: { id: props.loan } } })),
+  getDataOrThrow(bank.GET('/api/settlements/{id}', { params: { path: { id: props.loan } } })),
 )
-watch(() => props.seen, reload)
+watch(() => props.reloadTrigger, reload)
 
 const plans = computed(() => {
   const { offer, agreed } = data.value?.terms ?? {}
@@ -32,14 +32,14 @@ const plans = computed(() => {
   ]
 })
 const isRunning = computed(() => ['agreed', 'changing'].includes(data.value?.terms.state ?? ''))
-const send = (act: Action, values: Values) =>
-  sendAction<{ plan?: { says: string } }>(`/api/settlements/${props.loan}/events`, act, values)
-const preview = async (act: Action, values: Values) =>
-  `${(await send({ ...act, event: 'preview' }, values)).plan!.says}。`
-const run = async (act: Action, values: Values) => {
-  await send(act, values)
+const postSettlementAction = (action: PageAction, values: Values) =>
+  sendAction<{ plan?: { says: string } }>(`/api/settlements/${props.loan}/events`, action, values)
+const previewRepaymentPlan = async (action: PageAction, values: Values) =>
+  `${(await postSettlementAction({ ...action, event: 'preview' }, values)).plan!.says}。`
+const runSettlementAction = async (action: PageAction, values: Values) => {
+  await postSettlementAction(action, values)
   await reload()
-  if (act.key === 'agree') emit('changed')
+  if (action.key === 'agree') emit('changed')
 }
 </script>
 
@@ -56,17 +56,21 @@ const run = async (act: Action, values: Values) => {
           <StatusBadge :tone="data.tone">{{ data.state }}</StatusBadge>
           <DeadlineBadge v-if="data.terms.offer" :on="data.terms.offer.answer_by" long />
           <span v-if="data.remainder" class="soft num push"
-            >待减免 {{ yuan(data.remainder) }} 元</span
+            >待减免 {{ formatYuan(data.remainder) }} 元</span
           >
           <span v-else-if="data.owed" class="soft num push"
-            >{{ isRunning ? '违约后应还' : '当前欠款' }} {{ yuan(data.owed) }} 元</span
+            >{{ isRunning ? '违约后应还' : '当前欠款' }} {{ formatYuan(data.owed) }} 元</span
           >
         </div>
         <div class="part stack">
           <p>{{ data.next }}</p>
           <p v-if="data.claims" class="urgent">{{ data.claims }}</p>
           <p v-if="data.is_doubtful" class="urgent">该笔贷款的记录存在疑点：请先核对欠款计算。</p>
-          <ActionButtons :acts="data.acts" :run="run" :preview="preview" />
+          <ActionButtons
+            :acts="data.acts"
+            :run="runSettlementAction"
+            :preview="previewRepaymentPlan"
+          />
         </div>
       </section>
       <section v-for="plan in plans" :key="plan.title" class="panel" :aria-label="plan.title">
@@ -87,15 +91,15 @@ const run = async (act: Action, values: Values) => {
             <tr v-for="(part, i) in plan.instalments" :key="part.on">
               <th scope="row" class="num">{{ i + 1 }}</th>
               <td class="num">{{ longDate(part.on) }}</td>
-              <td class="right num">{{ yuan(part.amount) }}</td>
+              <td class="right num">{{ formatYuan(part.amount) }}</td>
               <td v-if="plan.paid" class="right num">
-                {{ part.left === '0.00' ? '已还' : `待还 ${yuan(part.left)}` }}
+                {{ part.left === '0.00' ? '已还' : `待还 ${formatYuan(part.left)}` }}
               </td>
             </tr>
             <tr class="sum">
-              <th scope="row" colspan="2">合计（提出时欠款 {{ yuan(plan.owed) }} 元）</th>
-              <td class="right num">{{ yuan(plan.sum) }}</td>
-              <td v-if="plan.paid" class="right num">已还 {{ yuan(plan.paid) }}</td>
+              <th scope="row" colspan="2">合计（提出时欠款 {{ formatYuan(plan.owed) }} 元）</th>
+              <td class="right num">{{ formatYuan(plan.sum) }}</td>
+              <td v-if="plan.paid" class="right num">已还 {{ formatYuan(plan.paid) }}</td>
             </tr>
           </tbody>
         </table>
