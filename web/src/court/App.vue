@@ -6,13 +6,13 @@ import StaffLayout, { type NavItem } from '../common/StaffLayout.vue'
 import PendingActions from '../common/PendingActions.vue'
 import { useLoad } from '../common/use-load'
 import { hasPermission, session } from '../common/session'
-import ChainNotice from './ui/ChainNotice.vue'
+import ChainRecoveryWarnings from './ui/ChainRecoveryWarnings.vue'
 import { court } from './client'
 import { closeDropdowns } from './ui/dropdowns'
-import { helpFor } from './help'
-import { defendantsOf } from './filings/review'
-import { officeEntries } from './menu'
-import { menuPathOf } from './appeals/appealed-cases'
+import { manualChapterForPage } from './manual-chapters'
+import { abbreviateDefendantNames } from './filings/filing-review'
+import { administrativeMenuEntries } from './menu'
+import { menuEntryPathForPage } from './appeals/appealed-cases'
 
 const { data: counts, reload } = useLoad(
   async () => (hasPermission('desk.read') ? getDataOrThrow(court.GET('/api/counts')) : undefined),
@@ -20,7 +20,7 @@ const { data: counts, reload } = useLoad(
 )
 watch([sendAttemptCount, session], reload)
 
-const caseEntries = computed<NavItem[]>(() => [
+const caseMenuEntries = computed<NavItem[]>(() => [
   ...(hasPermission('desk.rule') ? [{ to: '/cases', name: '我的案件' }] : []),
   { to: '/', name: '立案审查', count: counts.value?.decide, isUrgent: !!counts.value?.today },
   { to: '/supplements', name: '待补正', count: counts.value?.supplement },
@@ -42,26 +42,31 @@ const caseEntries = computed<NavItem[]>(() => [
   { to: '/closed', name: '已退回或撤回' },
   { to: '/transfers', name: '移送记录' },
 ])
-const nav = computed(() => (hasPermission('desk.read') ? caseEntries.value : officeEntries()))
-const MOVES: [string, string][] = [
+const nav = computed(() =>
+  hasPermission('desk.read') ? caseMenuEntries.value : administrativeMenuEntries(),
+)
+const NAVIGATION_KEYS: [string, string][] = [
   ['J K', '下一件，上一件'],
   ['Enter', '打开或发出'],
 ]
-const JUDGES: [string, string][] = [
+const JUDGE_KEYS: [string, string][] = [
   ['P', '打印争议焦点整理表'],
   ['Y', '批量办理时确认本件的判项'],
 ]
-const CLERKS: [string, string][] = [
+const CLERK_KEYS: [string, string][] = [
   ['A', '登记立案'],
   ['B', '批量登记'],
   ['S', '要求补正'],
   ['T', '移送'],
   ['Z', '撤销最近的决定（作出后 10 秒内）'],
 ]
-const keys = computed(() => [...MOVES, ...(hasPermission('desk.decide') ? CLERKS : JUDGES)])
-const closeMenus = (event: MouseEvent) => closeDropdowns(event.target as Node)
-onMounted(() => addEventListener('click', closeMenus))
-onUnmounted(() => removeEventListener('click', closeMenus))
+const keys = computed(() => [
+  ...NAVIGATION_KEYS,
+  ...(hasPermission('desk.decide') ? CLERK_KEYS : JUDGE_KEYS),
+])
+const closeDropdownsOnClick = (event: MouseEvent) => closeDropdowns(event.target as Node)
+onMounted(() => addEventListener('click', closeDropdownsOnClick))
+onUnmounted(() => removeEventListener('click', closeDropdownsOnClick))
 </script>
 
 <template>
@@ -73,13 +78,13 @@ onUnmounted(() => removeEventListener('click', closeMenus))
     find-hint="姓名、案号、证件号、合同号、证据编号"
     is-find-private
     :keys="keys"
-    :menu-path="menuPathOf($route.path)"
-    :chapter="helpFor(menuPathOf($route.path))"
+    :menu-path="menuEntryPathForPage($route.path)"
+    :chapter="manualChapterForPage(menuEntryPathForPage($route.path))"
   >
-    <ChainNotice v-if="hasPermission('desk.read')" />
+    <ChainRecoveryWarnings v-if="hasPermission('desk.read')" />
     <!-- The key resets a case's pages, so that no state carries over from the previous case. -->
     <RouterView :key="$route.path.startsWith('/cases/') ? $route.path : ''" />
-    <PendingActions :name-in="defendantsOf" />
+    <PendingActions :name-in="abbreviateDefendantNames" />
     <template #foot>按 <b>?</b> 查看快捷键</template>
   </StaffLayout>
 </template>

@@ -1,7 +1,7 @@
 import { hasPermission } from '../common/session'
 
 /** The menu for roles that cannot open cases, such as administrators and supervisors. */
-export const officeEntries = () =>
+export const administrativeMenuEntries = () =>
   [
     { to: '/late', name: '期限和移送', act: 'desk.watch' },
     { to: '/log', name: '操作日志', act: 'log.read' },

@@ -7,7 +7,7 @@ import {
   filingListBadge,
   suitStateBadge,
 } from '../../src/common/case-states'
-import { inOrder, filingPath } from '../../src/court/filings/queue'
+import { sortFilingsByUrgency, filingPagePath } from '../../src/court/filings/review-queue'
 
 const TODAY = '2026-03-01'
 const expiry = { on: '2026-03-31' }
@@ -98,11 +98,11 @@ test('the inbox is sorted by deadline, then by warnings, then by arrival', () =>
     filing('2026-03-03', 'bad', '1'),
   ]
   const given = [...sorted].reverse()
-  expect(inOrder(given)).toEqual(sorted)
+  expect(sortFilingsByUrgency(given)).toEqual(sorted)
   expect(given[0]).toBe(sorted.at(-1))
 })
 
 test("a filer's reference stays one segment of the address", () =>
-  expect(filingPath({ organisation: 'ccb.sd', reference: 'a/b?c' })).toBe(
+  expect(filingPagePath({ organisation: 'ccb.sd', reference: 'a/b?c' })).toBe(
     '/filings/ccb.sd/a%2Fb%3Fc',
   ))

@@ -3,18 +3,27 @@ import { computed } from 'vue'
 import { daysBetween, longDate, monthDay } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { session } from '../../common/session'
-import { isStepPending, casePaperUrl, type Case, type Step } from '../cases/cases'
-import LateAppeal from './LateAppeal.vue'
+import {
+  isDocketStepPending,
+  caseDocumentUrl,
+  type CourtCase,
+  type DocketStep,
+} from '../cases/case-actions'
+import LateAppealDecision from './LateAppealDecision.vue'
 
 /**
  * Shows a case's appeals: who has appealed, who must be served and may answer, and when the file
  * goes to the higher court.
  */
-type Appeals = NonNullable<Case['appeals']>
-const props = defineProps<{ one: Case; appeals: Appeals }>()
-defineEmits<{ enter: [known: Step] }>()
-const offersForm = (code: string) => props.one.forms.some((f) => f.code === code)
-const stepOf = (code: string, party: { place: number }) => ({ code, party: `${party.place}` })
+type AppealProgress = NonNullable<CourtCase['appeals']>
+const props = defineProps<{ courtCase: CourtCase; appeals: AppealProgress }>()
+defineEmits<{ enter: [known: DocketStep] }>()
+const canEnterDocketStep = (stepCode: string) =>
+  props.courtCase.forms.some((f) => f.code === stepCode)
+const docketStepForParty = (stepCode: string, party: { place: number }) => ({
+  code: stepCode,
+  party: `${party.place}`,
+})
 const STAGES = {
   none: '',
   lodged: '待报送二审',
@@ -23,7 +32,7 @@ const STAGES = {
   decided: '二审已裁判',
   withdrawn: '上诉已撤回',
 }
-const sending = computed(() => {
+const fileTransferText = computed(() => {
   const { stage, court, first_court, sent_on, send_by, is_provisional } = props.appeals
   const above = court || '上一级法院'
   if (sent_on) return `${first_court}于${longDate(sent_on)}报送${above}。`
@@ -39,36 +48,45 @@ const daysLate = computed(() => {
     ? daysBetween(send_by, session.value.today)
     : 0
 })
-const ACTS = [
+const STEP_BUTTONS = [
   ['sent_up', '报送二审', 'lodged'],
   ['appeal_accepted', '登记二审立案', 'sent_up'],
   ['appeal_decision', '登记二审裁判', 'accepted'],
 ] as const
 /**
- * The appeal steps that the user may enter as buttons: sending the file up, and at the higher court
- * also the registration or the decision, whichever is due.
+ * The buttons for recording an appeal's progress. One records that the case file was sent to the
+ * higher court. Staff of the higher court also get a button to record the appeal's registration or
+ * its decision, whichever is next.
  */
-const acts = computed(() =>
-  ACTS.filter(
+const stepButtons = computed(() =>
+  STEP_BUTTONS.filter(
     ([code, , stage]) =>
-      offersForm(code) &&
-      (code === 'sent_up' || (props.one.is_above && stage === props.appeals.stage)),
+      canEnterDocketStep(code) &&
+      (code === 'sent_up' || (props.courtCase.is_above && stage === props.appeals.stage)),
   ),
 )
-const stepsOf = (p: Appeals['parties'][number]) => {
+const dueDocketStepsForParty = (party: AppealProgress['parties'][number]) => {
   const steps =
     props.appeals.stage === 'decided'
-      ? [{ code: 'final_served', name: '登记二审裁定送达', is_due: p.awaits_remand }]
+      ? [{ code: 'final_served', name: '登记二审裁定送达', is_due: party.awaits_remand }]
       : [
-          { code: 'appeal_served', name: '登记上诉状送达', is_due: p.serve_by && !p.served_on },
-          { code: 'appeal_answered', name: '登记二审答辩', is_due: p.served_on && !p.answered_on },
+          {
+            code: 'appeal_served',
+            name: '登记上诉状送达',
+            is_due: party.serve_by && !party.served_on,
+          },
+          {
+            code: 'appeal_answered',
+            name: '登记二审答辩',
+            is_due: party.served_on && !party.answered_on,
+          },
           {
             code: 'appeal_withdrawn',
             name: '登记撤回上诉',
-            is_due: p.appealed_on && !p.withdrawn_on,
+            is_due: party.appealed_on && !party.withdrawn_on,
           },
         ]
-  return steps.filter(({ code, is_due }) => is_due && offersForm(code))
+  return steps.filter(({ code, is_due }) => is_due && canEnterDocketStep(code))
 }
 </script>
 
@@ -86,22 +104,22 @@ const stepsOf = (p: Appeals['parties'][number]) => {
         >{{ STAGES[appeals.stage] }}</StatusBadge
       >
       <el-button
-        v-for="[code, name] in acts"
+        v-for="[code, name] in stepButtons"
         :key="code"
         class="no-print"
         type="primary"
-        :disabled="isStepPending(one, { code })"
+        :disabled="isDocketStepPending(courtCase, { code })"
         @click="$emit('enter', { code })"
         >{{ name }}</el-button
       >
-      <p v-if="sending">{{ sending }}</p>
+      <p v-if="fileTransferText">{{ fileTransferText }}</p>
       <p v-if="appeals.is_remanded">原判决已撤销，由{{ appeals.first_court }}重新审理。</p>
     </header>
-    <LateAppeal
+    <LateAppealDecision
       v-for="late in appeals.late"
       :key="`${late.place} ${late.paper} ${late.is_refused}`"
       class="late"
-      :one="one"
+      :court-case="courtCase"
       :late="late"
     />
     <table v-if="appeals.parties.length" class="grid" aria-label="上诉的当事人">
@@ -121,7 +139,11 @@ const stepsOf = (p: Appeals['parties'][number]) => {
               {{ monthDay(p.appealed_on) }}上诉{{
                 p.withdrawn_on ? `，${monthDay(p.withdrawn_on)}撤回` : ''
               }}
-              <a v-if="p.sm3" :href="casePaperUrl(one, p.sm3)" target="_blank" rel="noopener"
+              <a
+                v-if="p.sm3"
+                :href="caseDocumentUrl(courtCase, p.sm3)"
+                target="_blank"
+                rel="noopener"
                 >上诉状</a
               >
             </p>
@@ -140,12 +162,12 @@ const stepsOf = (p: Appeals['parties'][number]) => {
             </p>
             <p class="steps no-print">
               <button
-                v-for="{ code, name } in stepsOf(p)"
+                v-for="{ code, name } in dueDocketStepsForParty(p)"
                 :key="code"
                 type="button"
                 class="plainlink"
-                :disabled="isStepPending(one, stepOf(code, p))"
-                @click="$emit('enter', stepOf(code, p))"
+                :disabled="isDocketStepPending(courtCase, docketStepForParty(code, p))"
+                @click="$emit('enter', docketStepForParty(code, p))"
               >
                 {{ name }}
               </button>
@@ -157,7 +179,7 @@ const stepsOf = (p: Appeals['parties'][number]) => {
   </section>
 </template>
 
-<style scoped src="../cases/cases.css"></style>
+<style scoped src="../cases/case-tables.css"></style>
 <style scoped>
 header,
 .steps {

@@ -1,20 +1,23 @@
 import { reactive } from 'vue'
-import { casePagePath } from '../cases/cases'
-import type { CasePath } from '../defendants/defendants'
+import { casePagePath } from '../cases/case-actions'
+import type { CaseKey } from '../defendants/defendant-actions'
 
-/** The cases that were loaded as appeals at the higher court. A case's URL does not show this. */
-const sentUp = reactive(new Set<string>())
+/**
+ * The page paths of the loaded cases for which the user's court is the appellate court. They are
+ * remembered here because a case's URL does not show this.
+ */
+const appealedCasePaths = reactive(new Set<string>())
 
-export const markAppealed = (one: CasePath & { is_above?: boolean }): void => {
-  if (one.is_above) sentUp.add(casePagePath(one))
-  else sentUp.delete(casePagePath(one))
+export const rememberIfCaseIsOnAppeal = (courtCase: CaseKey & { is_above?: boolean }): void => {
+  if (courtCase.is_above) appealedCasePaths.add(casePagePath(courtCase))
+  else appealedCasePaths.delete(casePagePath(courtCase))
 }
 
 /**
  * Returns the path that selects the menu entry and the help chapter. All pages of a case on appeal
  * at this court belong to the entry 二审案件 (second-instance cases).
  */
-export const menuPathOf = (path: string): string => {
-  const [, name] = /^\/(?:cases|filings)(\/[^/]+\/[^/]+)/.exec(path) ?? []
-  return name && sentUp.has(`/cases${name}`) ? '/appeals' : path
+export const menuEntryPathForPage = (pagePath: string): string => {
+  const [, name] = /^\/(?:cases|filings)(\/[^/]+\/[^/]+)/.exec(pagePath) ?? []
+  return name && appealedCasePaths.has(`/cases${name}`) ? '/appeals' : pagePath
 }

@@ -7,57 +7,61 @@ import { useLoad } from '../../common/use-load'
 import StatusBadge, { type Tone } from '../../common/StatusBadge.vue'
 import { session } from '../../common/session'
 import {
-  sizeOf,
-  startDownload,
-  useFileRequest,
-  type FileDownload,
-  type FileItem,
+  formatFileSize,
+  startCaseFilesDownload,
+  useOneRequestAtATime,
+  type CaseFilesDownload,
+  type CaseFileEntry,
 } from './case-files'
-import { casePaperUrl } from '../cases/cases'
+import { caseDocumentUrl } from '../cases/case-actions'
 import { court } from '../client'
-import UnconfirmedDownloads from './UnconfirmedDownloads.vue'
+import DownloadsAwaitingImport from './DownloadsAwaitingImport.vue'
 
 /**
- * Lists the case's files. The first-instance court also sees which of them its case management
- * system has.
+ * Lists the case's files. Staff of the first-instance court also see which files have reached the
+ * court's case management system.
  */
 const props = defineProps<{ organisation: string; reference: string; isAbove?: boolean }>()
 const ROUTE = '/api/cases/{organisation}/{reference}/files'
-const params = () => ({ path: { organisation: props.organisation, reference: props.reference } })
+const caseRequestParams = () => ({
+  path: { organisation: props.organisation, reference: props.reference },
+})
 const { data, error, reload, startPolling } = useLoad(
-  () => getDataOrThrow(court.GET(ROUTE, { params: params() })),
+  () => getDataOrThrow(court.GET(ROUTE, { params: caseRequestParams() })),
   30,
 )
 watch(sendAttemptCount, reload)
-const TONES: Record<NonNullable<FileItem['state']>, Tone> = {
+const TONES: Record<NonNullable<CaseFileEntry['state']>, Tone> = {
   waiting: 'wait',
   sent: 'ok',
   refused: 'bad',
   manual: 'warn',
   imported: 'ok',
 }
-const open = computed(
+const filesToImport = computed(
   () => data.value?.items.filter((i) => !i.is_struck && i.state && TONES[i.state] !== 'ok') ?? [],
 )
 startPolling(
   3,
-  () => data.value?.stage === 'growing' || open.value.some((i) => i.state === 'waiting'),
+  () => data.value?.stage === 'growing' || filesToImport.value.some((i) => i.state === 'waiting'),
 )
 
 const today = computed(() => session.value?.today ?? '')
-/** A browser shows a PDF or a picture, and saves any other file. */
-const linkOf = ({ name }: FileItem) =>
+/**
+ * Returns link attributes that open a PDF or an image in a new tab, and download any other file.
+ */
+const fileLinkAttributes = ({ name }: CaseFileEntry) =>
   /\.(pdf|png|jpe?g)$/i.test(name) ? { target: '_blank', rel: 'noopener' } : { download: name }
-const started = shallowRef<FileDownload>()
-const { isBusy, refusal, run } = useFileRequest()
-const makeList = () =>
-  run(() => getDataOrThrow(court.POST(ROUTE, { params: params() })).then(reload))
-const download = (scope: 'all' | 'open') =>
+const started = shallowRef<CaseFilesDownload>()
+const { isBusy, refusal, run } = useOneRequestAtATime()
+const generateCaseFileList = () =>
+  run(() => getDataOrThrow(court.POST(ROUTE, { params: caseRequestParams() })).then(reload))
+const downloadCaseFiles = (scope: 'all' | 'open') =>
   run(async () => {
-    started.value = await startDownload([props], scope)
+    started.value = await startCaseFilesDownload([props], scope)
     await reload()
   })
-const onConfirmed = async () => {
+const reloadAfterImportConfirmed = async () => {
   await reload()
   started.value = undefined
 }
@@ -76,16 +80,16 @@ const onConfirmed = async () => {
         <el-button
           v-if="data.stage === 'unmade' && data.can_import"
           :disabled="isBusy"
-          @click="makeList"
+          @click="generateCaseFileList"
           >生成卷宗目录</el-button
         >
         <el-button
-          v-if="data.can_import && open.length && open.length < data.items.length"
+          v-if="data.can_import && filesToImport.length && filesToImport.length < data.items.length"
           :disabled="isBusy"
-          @click="download('open')"
-          >下载待导入的 {{ open.length }} 份</el-button
+          @click="downloadCaseFiles('open')"
+          >下载待导入的 {{ filesToImport.length }} 份</el-button
         >
-        <el-button :loading="isBusy" @click="download('all')">下载卷宗</el-button>
+        <el-button :loading="isBusy" @click="downloadCaseFiles('all')">下载卷宗</el-button>
       </div>
     </header>
     <p v-if="refusal" class="says" role="alert">
@@ -100,11 +104,11 @@ const onConfirmed = async () => {
     </p>
     <p v-if="data.stage === 'unmade'" class="says soft">本案立案时未生成卷宗目录。</p>
     <p v-if="data.stage === 'growing'" class="says soft">卷宗目录更新中。</p>
-    <UnconfirmedDownloads
+    <DownloadsAwaitingImport
       v-if="data.can_import"
       :downloads="data.downloads"
-      :started="open.length ? started : undefined"
-      @confirmed="onConfirmed"
+      :started="filesToImport.length ? started : undefined"
+      @confirmed="reloadAfterImportConfirmed"
     />
     <table v-if="data.items.length" class="grid">
       <thead>
@@ -117,8 +121,10 @@ const onConfirmed = async () => {
       <tbody>
         <tr v-for="item in data.items" :key="item.number">
           <td>
-            <a :href="casePaperUrl(props, item.sm3)" v-bind="linkOf(item)">{{ item.name }}</a>
-            <span class="soft size">{{ sizeOf(item.size) }}</span>
+            <a :href="caseDocumentUrl(props, item.sm3)" v-bind="fileLinkAttributes(item)">{{
+              item.name
+            }}</a>
+            <span class="soft size">{{ formatFileSize(item.size) }}</span>
             <StatusBadge v-if="item.is_restricted" tone="warn">不得送达被告</StatusBadge>
             <StatusBadge v-if="isAbove && item.is_struck" tone="wait">登记已撤销</StatusBadge>
           </td>
@@ -139,7 +145,7 @@ const onConfirmed = async () => {
   </section>
 </template>
 
-<style scoped src="../cases/cases.css"></style>
+<style scoped src="../cases/case-tables.css"></style>
 <style scoped>
 header {
   display: flex;

@@ -2,35 +2,53 @@
 import { computed, ref } from 'vue'
 import { monthDay } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { queueStep, isStepPending, casePaperUrl, papersOf, type Case } from './cases'
-import { doneBy } from '../filings/review'
+import {
+  queueDocketStep,
+  isDocketStepPending,
+  caseDocumentUrl,
+  docketEntryAttachments,
+  type CourtCase,
+} from './case-actions'
+import { describeDocketEntryAuthor } from '../filings/filing-review'
 
 /** The docket, newest first. A wrong entry is struck out with a reason, and stays visible. */
-const props = defineProps<{ one: Case }>()
-const steps = computed(() => props.one.docket.map((e, i) => ({ ...e, place: i + 1 })).reverse())
+const props = defineProps<{ courtCase: CourtCase }>()
+const steps = computed(() =>
+  props.courtCase.docket.map((e, i) => ({ ...e, place: i + 1 })).reverse(),
+)
 const striking = ref(0)
 const reason = ref('')
-const open = (place: number) => {
-  striking.value = place
+const openStrikeOutForm = (entryNumber: number) => {
+  striking.value = entryNumber
   reason.value = ''
 }
-const strike = (label: string) => {
+const strikeOutDocketEntry = (entryLabel: string) => {
   const text = reason.value.trim()
   if (!text) return
-  queueStep(props.one, `撤销“${label}”`, { code: 'struck', entry: striking.value, text })
+  queueDocketStep(props.courtCase, `撤销“${entryLabel}”`, {
+    code: 'struck',
+    entry: striking.value,
+    text,
+  })
   striking.value = 0
 }
 /** Whether this hearing was rescheduled, that is, replaced by another before its date. */
-const wasMoved = (place: number) => {
-  const [own, ...later] = props.one.docket.slice(place - 1)
-  const replaces = (e: Case['docket'][number]) =>
-    e.code === 'hearing' && !e.is_struck && e.at < (own!.when ?? '')
-  return own!.code === 'hearing' && later.some(replaces)
+const wasHearingRescheduled = (entryNumber: number) => {
+  const [entry, ...later] = props.courtCase.docket.slice(entryNumber - 1)
+  const replaces = (e: CourtCase['docket'][number]) =>
+    e.code === 'hearing' && !e.is_struck && e.at < (entry!.when ?? '')
+  return entry!.code === 'hearing' && later.some(replaces)
 }
-const ownDay = (e: Case['docket'][number]) => (e.code === 'struck' ? e.at : (e.when ?? e.at))
-/** Whether an entry is dated after the day on which it was entered, which only a hearing may be. */
-const isAhead = (e: Case['docket'][number]) =>
-  e.code !== 'hearing' && !e.is_struck && ownDay(e).slice(0, 10) > e.at.slice(0, 10)
+const docketEntryDate = (entry: CourtCase['docket'][number]) =>
+  entry.code === 'struck' ? entry.at : (entry.when ?? entry.at)
+/**
+ * Whether a docket entry is dated later than the day on which it was entered. Hearings do not
+ * count, because they are scheduled in advance.
+ */
+const isEntryPostdated = (entry: CourtCase['docket'][number]) =>
+  entry.code !== 'hearing' &&
+  !entry.is_struck &&
+  docketEntryDate(entry).slice(0, 10) > entry.at.slice(0, 10)
 </script>
 
 <template>
@@ -39,13 +57,14 @@ const isAhead = (e: Case['docket'][number]) =>
     <ol>
       <li v-for="e in steps" :key="e.place">
         <span class="num soft"
-          >{{ monthDay(ownDay(e)) }} {{ e.code === 'hearing' ? e.when?.slice(11, 16) : '' }}</span
+          >{{ monthDay(docketEntryDate(e)) }}
+          {{ e.code === 'hearing' ? e.when?.slice(11, 16) : '' }}</span
         >
         <div>
           <component :is="e.is_struck ? 's' : 'span'">{{ e.label }}</component>
           <span v-if="e.is_struck" class="soft">（已撤销）</span>
-          <span v-else-if="wasMoved(e.place)" class="soft">（已改期）</span>
-          <p v-if="isAhead(e)">
+          <span v-else-if="wasHearingRescheduled(e.place)" class="soft">（已改期）</span>
+          <p v-if="isEntryPostdated(e)">
             <StatusBadge tone="warn"
               >日期晚于录入日，请核对；暂按{{ monthDay(e.at) }}计算</StatusBadge
             >
@@ -53,24 +72,24 @@ const isAhead = (e: Case['docket'][number]) =>
           <p v-if="e.text || e.room">{{ [e.room, e.text].filter(Boolean).join('；') }}</p>
           <p v-if="e.reason">代为或提前裁判的理由：{{ e.reason }}</p>
           <p class="soft">
-            {{ doneBy(e) }}
+            {{ describeDocketEntryAuthor(e) }}
             <button
               v-if="e.can_strike && striking !== e.place"
               type="button"
               class="plainlink"
               :aria-label="`撤销登记“${e.label}”`"
-              :disabled="isStepPending(one, { code: 'struck', entry: e.place })"
-              @click="open(e.place)"
+              :disabled="isDocketStepPending(courtCase, { code: 'struck', entry: e.place })"
+              @click="openStrikeOutForm(e.place)"
             >
               撤销登记
             </button>
           </p>
-          <p v-for="paper in papersOf(e, e.place === 1)" :key="paper.sm3">
-            <a :href="casePaperUrl(one, paper.sm3)" target="_blank" rel="noopener">{{
+          <p v-for="paper in docketEntryAttachments(e, e.place === 1)" :key="paper.sm3">
+            <a :href="caseDocumentUrl(courtCase, paper.sm3)" target="_blank" rel="noopener">{{
               paper.name
             }}</a>
           </p>
-          <form v-if="striking === e.place" @submit.prevent="strike(e.label)">
+          <form v-if="striking === e.place" @submit.prevent="strikeOutDocketEntry(e.label)">
             <el-input
               v-model="reason"
               maxlength="500"
@@ -88,7 +107,7 @@ const isAhead = (e: Case['docket'][number]) =>
   </section>
 </template>
 
-<style scoped src="./cases.css"></style>
+<style scoped src="./case-tables.css"></style>
 <style scoped>
 section {
   padding: 12px 18px;

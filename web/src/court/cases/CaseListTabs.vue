@@ -1,10 +1,11 @@
 <script setup lang="ts">
 import { hasPermission } from '../../common/session'
-import { IMPORTS_AT } from '../case-system/case-files'
+import { IMPORTS_PAGE_PATH } from '../case-system/case-files'
 
 /**
- * The tabs of the case lists. `toJudge` counts the heard cases without a judgment, and `toImport`
- * the cases whose files await import. A page omits a count that it has not loaded.
+ * The tabs above the case lists. The prop `toJudge` counts the cases that were heard but have no
+ * judgment, and `toImport` counts the cases whose files await import. A tab without its count shows
+ * no number.
  */
 defineProps<{ toJudge?: number; toImport?: number }>()
 </script>
@@ -15,7 +16,7 @@ defineProps<{ toJudge?: number; toImport?: number }>()
     <RouterLink to="/cases/judgments"
       >待判决 <span class="num">{{ toJudge }}</span></RouterLink
     >
-    <RouterLink v-if="hasPermission('desk.pass')" :to="IMPORTS_AT"
+    <RouterLink v-if="hasPermission('desk.pass')" :to="IMPORTS_PAGE_PATH"
       >导入办案系统 <span class="num">{{ toImport }}</span></RouterLink
     >
   </nav>

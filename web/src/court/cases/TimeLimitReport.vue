@@ -10,13 +10,14 @@ import { useLoad } from '../../common/use-load'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { session } from '../../common/session'
 import { court } from '../client'
-import { nameOf } from '../filings/queue'
+import { abbreviatePartyNames } from '../filings/review-queue'
 
 /**
- * A supervisor's counts of overdue and other cases, by court or clerk. Each number opens its list.
+ * A category of cases in the supervisor's time-limit report, such as "service is overdue". The
+ * report counts each category by court or clerk, and a click on a count lists its cases.
  */
 type TimeLimitCategory = components['schemas']['LateKind']
-type Row = components['schemas']['Late']['rows'][number]
+type CourtOrClerkCounts = components['schemas']['Late']['rows'][number]
 const NAMES: Record<TimeLimitCategory, string> = {
   late: '立案超期',
   unserved: '送达超期',
@@ -32,7 +33,7 @@ const NAMES: Record<TimeLimitCategory, string> = {
 }
 const OVERDUE: TimeLimitCategory[] = ['late', 'unserved', 'unforwarded', 'unsent', 'unimported']
 const UNITS: Record<string, string> = { high: '辖区', basic: '经办人' }
-const PAGE = 50
+const PAGE_SIZE = 50
 
 const choice = shallowRef<{ kind: TimeLimitCategory; row?: string; skip: number }>({
   kind: 'late',
@@ -43,53 +44,58 @@ const { data, error, isLoading, reload } = useLoad(async () => {
   return { ...query, ...(await getDataOrThrow(court.GET('/api/late', { params: { query } }))) }
 }, 60)
 watch(choice, reload)
-const turnPage = (by: number) => (choice.value = { ...choice.value, skip: data.value!.skip + by })
+const shiftCaseListPage = (rowOffset: number) =>
+  (choice.value = { ...choice.value, skip: data.value!.skip + rowOffset })
 
 const rows = computed(() => data.value?.rows ?? [])
-const countOf = (some: Row[], ...kinds: TimeLimitCategory[]) =>
-  some.flatMap((row) => kinds.map((kind) => row[kind])).reduce((a, b) => a + b, 0)
-const lines = computed(() => [
+const sumCaseCounts = (countRows: CourtOrClerkCounts[], ...categories: TimeLimitCategory[]) =>
+  countRows.flatMap((row) => categories.map((kind) => row[kind])).reduce((a, b) => a + b, 0)
+const tableRows = computed(() => [
   ...rows.value.map((row) => ({ row: row.name, some: [row] })),
   { row: undefined, some: rows.value },
 ])
-// The page opens with the first list that is not empty.
+// After the first load, list the cases of the first category that has any.
 watch(
   data,
   () => {
-    const kind = (Object.keys(NAMES) as TimeLimitCategory[]).find((one) => countOf(rows.value, one))
+    const kind = (Object.keys(NAMES) as TimeLimitCategory[]).find((one) =>
+      sumCaseCounts(rows.value, one),
+    )
     if (kind && kind !== 'late') choice.value = { kind, skip: 0 }
   },
   { once: true },
 )
 const heading = computed(() => {
-  const overdue = (row: Row) => countOf([row], ...OVERDUE)
+  const overdue = (row: CourtOrClerkCounts) => sumCaseCounts([row], ...OVERDUE)
   const [most] = [...rows.value].sort((a, b) => overdue(b) - overdue(a))
   const due = data.value?.next_due
   if (most && overdue(most))
-    return `${countOf(rows.value, ...OVERDUE)} 件已超期，其中${most.name} ${overdue(most)} 件`
+    return `${sumCaseCounts(rows.value, ...OVERDUE)} 件已超期，其中${most.name} ${overdue(most)} 件`
   return `暂无超期案件${due ? `，审查期最早于${monthDay(due)}届满` : ''}`
 })
 
-type CaseCountRow = (typeof lines.value)[number]
+type CaseCountRow = (typeof tableRows.value)[number]
 const unit = computed(() => UNITS[data.value?.tier ?? ''] ?? '法院')
 const countColumns = computed((): ExportColumn<CaseCountRow>[] => [
   [unit.value, (line) => line.row],
   ...(Object.keys(NAMES) as TimeLimitCategory[]).map((kind): ExportColumn<CaseCountRow> => [
     NAMES[kind],
-    (line) => countOf(line.some, kind),
+    (line) => sumCaseCounts(line.some, kind),
     'number',
   ]),
 ])
-const dayName = computed(() => ([...OVERDUE, 'open'].includes(data.value!.kind) ? '期限' : '日期'))
+const dateColumnTitle = computed(() =>
+  [...OVERDUE, 'open'].includes(data.value!.kind) ? '期限' : '日期',
+)
 const listColumns = computed((): ExportColumn<components['schemas']['Late']['list'][number]>[] => [
-  [dayName.value, (one) => one.on, 'date'],
+  [dateColumnTitle.value, (one) => one.on, 'date'],
   ['被告', (one) => one.defendants.join('、')],
   ['案号或编号', (one) => one.case_number ?? one.reference],
   ['法院', (one) => one.court],
   ['经办人', (one) => one.person],
   ['情况', (one) => one.why],
 ])
-const fetchAll = async () => {
+const fetchRowsForExport = async () => {
   const query = { kind: data.value!.kind, row: data.value!.row, rows: 'all' as const }
   return (await getDataOrThrow(court.GET('/api/late', { params: { query } }))).list
 }
@@ -103,8 +109,8 @@ const fetchAll = async () => {
   <template v-if="data">
     <ListExportButtons
       name="审限统计"
-      :rows="lines.slice(0, -1)"
-      :total="lines[lines.length - 1]"
+      :rows="tableRows.slice(0, -1)"
+      :total="tableRows[tableRows.length - 1]"
       :columns="countColumns"
       filter="前六项为当前，其余为近 30 日"
       class="beside-title"
@@ -124,18 +130,18 @@ const fetchAll = async () => {
           </tr>
         </thead>
         <tbody>
-          <tr v-for="{ row, some } in lines" :key="row ?? ''">
+          <tr v-for="{ row, some } in tableRows" :key="row ?? ''">
             <th scope="row">{{ row ?? '合计' }}</th>
             <td v-for="(name, kind) in NAMES" :key="kind" class="num count">
               <button
-                v-if="countOf(some, kind)"
+                v-if="sumCaseCounts(some, kind)"
                 type="button"
                 :class="{ hot: OVERDUE.includes(kind) }"
                 :aria-pressed="choice.kind === kind && choice.row === row"
-                :aria-label="`${row ?? '合计'}，${name} ${countOf(some, kind)} 件`"
+                :aria-label="`${row ?? '合计'}，${name} ${sumCaseCounts(some, kind)} 件`"
                 @click="choice = { kind, row, skip: 0 }"
               >
-                {{ countOf(some, kind) }}
+                {{ sumCaseCounts(some, kind) }}
               </button>
               <span v-else class="soft">0</span>
             </td>
@@ -147,7 +153,7 @@ const fetchAll = async () => {
     <ListExportButtons
       v-if="data.total"
       :name="`${NAMES[data.kind]}明细`"
-      :rows="fetchAll"
+      :rows="fetchRowsForExport"
       :columns="listColumns"
       :filter="data.row"
       class="beside-title"
@@ -159,7 +165,7 @@ const fetchAll = async () => {
     <table v-if="data.list.length" class="panel grid list" aria-label="明细">
       <thead>
         <tr>
-          <th scope="col">{{ dayName }}</th>
+          <th scope="col">{{ dateColumnTitle }}</th>
           <th scope="col">被告和编号</th>
           <th scope="col">法院和经办人</th>
           <th scope="col">情况</th>
@@ -174,7 +180,7 @@ const fetchAll = async () => {
             >
           </td>
           <td>
-            <b>{{ nameOf(one.defendants) }}</b>
+            <b>{{ abbreviatePartyNames(one.defendants) }}</b>
             <span class="num soft">{{ one.case_number ?? one.reference }}</span>
           </td>
           <td>{{ one.court }} {{ one.person ?? '无人经办' }}</td>
@@ -182,16 +188,18 @@ const fetchAll = async () => {
         </tr>
       </tbody>
     </table>
-    <p v-if="data.skip || data.total > PAGE" class="pages no-print">
-      <el-button :disabled="!data.skip" @click="turnPage(-PAGE)">上一页</el-button>
-      <el-button :disabled="data.skip + PAGE >= data.total" @click="turnPage(PAGE)"
+    <p v-if="data.skip || data.total > PAGE_SIZE" class="pages no-print">
+      <el-button :disabled="!data.skip" @click="shiftCaseListPage(-PAGE_SIZE)">上一页</el-button>
+      <el-button
+        :disabled="data.skip + PAGE_SIZE >= data.total"
+        @click="shiftCaseListPage(PAGE_SIZE)"
         >下一页</el-button
       >
     </p>
   </template>
 </template>
 
-<style scoped src="./cases.css"></style>
+<style scoped src="./case-tables.css"></style>
 <style scoped>
 .counts {
   margin: 16px 0 24px;

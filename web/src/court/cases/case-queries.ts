@@ -4,45 +4,59 @@ import { sendAttemptCount } from '../../common/pending-actions'
 import { getDataOrThrow } from '../../common/client'
 import { useLoad, type LoadingState } from '../../common/use-load'
 import { court } from '../client'
-import type { CasePath } from '../defendants/defendants'
+import type { CaseKey } from '../defendants/defendant-actions'
 
 /**
  * The court UI's queries for a case's rulings, its hearing attendance and its manual tasks in the
  * case management system.
  */
-type Schemas = components['schemas']
-export type Rulings = Schemas['CaseRulings']
-export type Ruling = Schemas['CaseRuling']
-export type Attendance = Schemas['CaseAttendance']
-export type AttendanceRow = Schemas['AttendanceRow']
+type ApiSchemas = components['schemas']
+export type CaseRulingsData = ApiSchemas['CaseRulings']
+export type CourtRuling = ApiSchemas['CaseRuling']
+export type HearingAttendance = ApiSchemas['CaseAttendance']
+export type PartyAttendance = ApiSchemas['AttendanceRow']
 
 export const ROLES = { plaintiff: '原告', defendant: '被告', third_party: '第三人' }
-export const WAYS = { direct: '直接', post: '邮寄', electronic: '电子', publication: '公告' }
+export const SERVICE_METHODS = {
+  direct: '直接',
+  post: '邮寄',
+  electronic: '电子',
+  publication: '公告',
+}
 
 /**
- * Whether an obstacle to judgment must be listed separately. A party's missing service or
- * attendance need not, because the case's page has a table for each.
+ * Whether an obstacle to judgment belongs in the list of obstacles on the case's page. A party who
+ * is not yet served, or whose attendance is not yet recorded, is left out, because other tables on
+ * that page already show this.
  */
-export const hasNoPanel = ({ code, party }: Schemas['TrialObstacle']): boolean =>
+export const isObstacleListedSeparately = ({ code, party }: ApiSchemas['TrialObstacle']): boolean =>
   !party || (code !== 'unserved' && code !== 'unheard')
 
-const useCasePart = <T>(ask: () => Promise<T>): LoadingState<T> => {
-  const loaded = useLoad(ask, 30)
+const useCaseQuery = <T>(fetchData: () => Promise<T>): LoadingState<T> => {
+  const loaded = useLoad(fetchData, 30)
   watch(sendAttemptCount, loaded.reload)
   return loaded
 }
-const paramsOf = ({ organisation, reference }: CasePath) => ({
+const caseRequestOptions = ({ organisation, reference }: CaseKey) => ({
   params: { path: { organisation, reference } },
 })
-export const useRulings = (one: CasePath): LoadingState<Rulings> =>
-  useCasePart(() =>
-    getDataOrThrow(court.GET('/api/cases/{organisation}/{reference}/rulings', paramsOf(one))),
+export const useCaseRulings = (courtCase: CaseKey): LoadingState<CaseRulingsData> =>
+  useCaseQuery(() =>
+    getDataOrThrow(
+      court.GET('/api/cases/{organisation}/{reference}/rulings', caseRequestOptions(courtCase)),
+    ),
   )
-export const useAttendance = (one: CasePath): LoadingState<Attendance> =>
-  useCasePart(() =>
-    getDataOrThrow(court.GET('/api/cases/{organisation}/{reference}/attendance', paramsOf(one))),
+export const useHearingAttendance = (courtCase: CaseKey): LoadingState<HearingAttendance> =>
+  useCaseQuery(() =>
+    getDataOrThrow(
+      court.GET('/api/cases/{organisation}/{reference}/attendance', caseRequestOptions(courtCase)),
+    ),
   )
-export const useCaseSystemTasks = (one: CasePath): LoadingState<Schemas['CaseSystemTasks']> =>
-  useCasePart(() =>
-    getDataOrThrow(court.GET('/api/cases/{organisation}/{reference}/case-system', paramsOf(one))),
+export const useManualCaseSystemTasks = (
+  courtCase: CaseKey,
+): LoadingState<ApiSchemas['CaseSystemTasks']> =>
+  useCaseQuery(() =>
+    getDataOrThrow(
+      court.GET('/api/cases/{organisation}/{reference}/case-system', caseRequestOptions(courtCase)),
+    ),
   )

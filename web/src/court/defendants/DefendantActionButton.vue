@@ -2,14 +2,14 @@
 import {
   queueDefendantAction,
   isDefendantActionPending,
-  type CasePath,
+  type CaseKey,
   type DefendantActionRequest,
-} from './defendants'
+} from './defendant-actions'
 
 /** A button for an action on a defendant that needs no form. */
 defineProps<{
-  one: CasePath & { changes: number }
-  who: { place: number; name: string }
+  courtCase: CaseKey & { changes: number }
+  defendant: { place: number; name: string }
   says: string
   order: DefendantActionRequest
 }>()
@@ -18,8 +18,8 @@ defineProps<{
 <template>
   <el-button
     size="small"
-    :disabled="isDefendantActionPending(one, who, order)"
-    @click="queueDefendantAction(one, who, says, order)"
+    :disabled="isDefendantActionPending(courtCase, defendant, order)"
+    @click="queueDefendantAction(courtCase, defendant, says, order)"
     >{{ says }}</el-button
   >
 </template>

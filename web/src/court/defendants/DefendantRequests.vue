@@ -1,72 +1,84 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import DecideRequest from './DecideRequest.vue'
+import DefendantRequestDecision from './DefendantRequestDecision.vue'
 import {
   queueDefendantAction,
   isDefendantActionPending,
   type Defendant,
-  type Defendants,
-} from './defendants'
+  type CaseDefendants,
+} from './defendant-actions'
 
 /** Lists the defendants' requests that await the judge's decision. */
-const props = defineProps<{ one: Defendants }>()
-const parties = computed(() => props.one.parties.filter((who) => !who.is_closed))
+const props = defineProps<{ courtCase: CaseDefendants }>()
+const parties = computed(() => props.courtCase.parties.filter((defendant) => !defendant.is_closed))
 const all = computed(() =>
-  parties.value.flatMap((who) =>
-    who.papers
+  parties.value.flatMap((defendant) =>
+    defendant.papers
       .filter((paper) => paper.ruling)
-      .map((paper) => ({ who, paper, key: `${who.place}-${paper.number}-${paper.ruling}` })),
+      .map((paper) => ({
+        defendant,
+        paper,
+        key: `${defendant.place}-${paper.number}-${paper.ruling}`,
+      })),
   ),
 )
 const requests = computed(() => all.value.filter((r) => r.paper.ruling === 'open'))
 const decided = computed(() => all.value.filter((r) => r.paper.ruling !== 'open'))
-const ways = computed(() =>
-  parties.value.flatMap((who) =>
-    who.ways
+const offlineRequests = computed(() =>
+  parties.value.flatMap((defendant) =>
+    defendant.ways
       .filter((w) => w.way === 'asked')
       .map(({ step, label }) => ({
-        who,
+        defendant,
         step,
         label,
-        isHeld: isDefendantActionPending(props.one, who, { act: 'way', step }),
+        isPending: isDefendantActionPending(props.courtCase, defendant, { act: 'way', step }),
       })),
   ),
 )
-const WAYS = { off: '改为线下', on: '仍在线办理' }
-const setChannel = (who: Defendant, step: string, way: keyof typeof WAYS) =>
-  queueDefendantAction(props.one, who, WAYS[way], { act: 'way', step, way })
+const CHANNEL_LABELS = { off: '改为线下', on: '仍在线办理' }
+const decideOfflineProceedingRequest = (
+  defendant: Defendant,
+  step: string,
+  channel: keyof typeof CHANNEL_LABELS,
+) =>
+  queueDefendantAction(props.courtCase, defendant, CHANNEL_LABELS[channel], {
+    act: 'way',
+    step,
+    way: channel,
+  })
 </script>
 
 <template>
-  <section v-if="requests.length + ways.length" class="panel" aria-label="待决定的申请">
+  <section v-if="requests.length + offlineRequests.length" class="panel" aria-label="待决定的申请">
     <h2>待决定的申请</h2>
-    <DecideRequest
+    <DefendantRequestDecision
       v-for="r in requests"
       :key="r.key"
       class="request"
-      :one="one"
-      :who="r.who"
+      :court-case="courtCase"
+      :defendant="r.defendant"
       :paper="r.paper"
     />
-    <div v-for="w in ways" :key="w.who.place + w.step" class="request">
-      <p>{{ w.who.label }}申请{{ w.label }}改为线下</p>
+    <div v-for="w in offlineRequests" :key="w.defendant.place + w.step" class="request">
+      <p>{{ w.defendant.label }}申请{{ w.label }}改为线下</p>
       <el-button
-        v-for="(word, way) in WAYS"
+        v-for="(word, way) in CHANNEL_LABELS"
         :key="way"
-        :disabled="w.isHeld"
-        @click="setChannel(w.who, w.step, way)"
+        :disabled="w.isPending"
+        @click="decideOfflineProceedingRequest(w.defendant, w.step, way)"
         >{{ word }}</el-button
       >
     </div>
   </section>
   <details v-if="decided.length" class="panel">
     <summary>更正已作出的决定</summary>
-    <DecideRequest
+    <DefendantRequestDecision
       v-for="r in decided"
       :key="r.key"
       class="request"
-      :one="one"
-      :who="r.who"
+      :court-case="courtCase"
+      :defendant="r.defendant"
       :paper="r.paper"
     />
   </details>

@@ -1,15 +1,15 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import DayField from '../../common/DayField.vue'
-import { queueDefendantAction, type Defendant, type Defendants } from './defendants'
-import ActionPanel from '../ui/ActionPanel.vue'
+import { queueDefendantAction, type Defendant, type CaseDefendants } from './defendant-actions'
+import ActionFormPanel from '../ui/ActionFormPanel.vue'
 
-const props = defineProps<{ one: Defendants; who: Defendant }>()
+const props = defineProps<{ courtCase: CaseDefendants; defendant: Defendant }>()
 const emit = defineEmits<{ close: [] }>()
 const what = ref('')
 const until = ref('')
-const send = () => {
-  queueDefendantAction(props.one, props.who, '延长期限', {
+const submitDeadlineExtension = () => {
+  queueDefendantAction(props.courtCase, props.defendant, '延长期限', {
     act: 'extend',
     what: what.value,
     until: until.value,
@@ -19,11 +19,11 @@ const send = () => {
 </script>
 
 <template>
-  <ActionPanel
+  <ActionFormPanel
     name="延长期限"
-    :title="`延长${who.label}的期限`"
+    :title="`延长${defendant.label}的期限`"
     says="新的届满日仅适用于该被告，不能早于原届满日。"
-    @send="send"
+    @send="submitDeadlineExtension"
   >
     <div class="fields">
       <label
@@ -40,7 +40,7 @@ const send = () => {
       >
       <el-button @click="$emit('close')">取消</el-button>
     </template>
-  </ActionPanel>
+  </ActionFormPanel>
 </template>
 
-<style scoped src="../ui/fields.css"></style>
+<style scoped src="../ui/form-fields.css"></style>

@@ -1,24 +1,25 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { postJson } from '../../common/client'
-import { ordersAt, type Defendant, type Defendants } from './defendants'
-import { useSending } from '../ui/sending'
-import ActionPanel from '../ui/ActionPanel.vue'
+import { defendantActionsUrl, type Defendant, type CaseDefendants } from './defendant-actions'
+import { useFormSubmission } from '../ui/form-submission'
+import ActionFormPanel from '../ui/ActionFormPanel.vue'
 
 /**
- * Issues an access code for the defendants' page to a defendant or agent. It is shown only once.
+ * Issues the access code with which a defendant or their agent signs in to the defendants' website.
+ * The code is displayed only once.
  */
 const props = defineProps<{
-  one: Defendants
-  who: Defendant
+  courtCase: CaseDefendants
+  defendant: Defendant
   agent?: Defendant['agents'][number]
 }>()
 defineEmits<{ close: [] }>()
 const code = ref('')
-const { isSending, refusal, attempt } = useSending()
-const send = () =>
+const { isSending, refusal, attempt } = useFormSubmission()
+const issueAccessCode = () =>
   attempt(async () => {
-    const answer = await postJson(ordersAt(props.one, props.who), {
+    const answer = await postJson(defendantActionsUrl(props.courtCase, props.defendant), {
       act: 'hand_out',
       agent: props.agent?.id,
     })
@@ -27,15 +28,15 @@ const send = () =>
 </script>
 
 <template>
-  <ActionPanel
+  <ActionFormPanel
     name="发放访问码"
-    :title="`向${(agent ?? who).name}发放访问码`"
+    :title="`向${(agent ?? defendant).name}发放访问码`"
     says="请先当面核对身份证件。新的访问码生成后，原访问码失效。"
-    @send="send"
+    @send="issueAccessCode"
   >
     <div class="fields">
-      <p>案号<br />{{ one.case_number }}</p>
-      <p>证件号码<br />{{ (agent ?? who).number }}</p>
+      <p>案号<br />{{ courtCase.case_number }}</p>
+      <p>证件号码<br />{{ (agent ?? defendant).number }}</p>
       <p v-if="code">
         访问码<br /><output class="num" aria-label="访问码">{{ code }}</output>
       </p>
@@ -48,10 +49,10 @@ const send = () =>
       >
       <el-button @click="$emit('close')">{{ code ? '关闭' : '取消' }}</el-button>
     </template>
-  </ActionPanel>
+  </ActionFormPanel>
 </template>
 
-<style scoped src="../ui/fields.css"></style>
+<style scoped src="../ui/form-fields.css"></style>
 <style scoped>
 output {
   font-size: var(--t-title);

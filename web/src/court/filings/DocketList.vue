@@ -1,9 +1,11 @@
 <script setup lang="ts">
 import { monthDay } from '../../common/format'
-import { casePaperUrl, papersOf } from '../cases/cases'
-import { doneBy, type FilingReviewData } from './review'
+import { caseDocumentUrl, docketEntryAttachments } from '../cases/case-actions'
+import { describeDocketEntryAuthor, type FilingReviewData } from './filing-review'
 
-/** A filing's docket, with the court's own documents beside their steps. */
+/**
+ * Lists a filing's docket entries, each with links to the documents that the court issued for it.
+ */
 defineProps<{ filing: FilingReviewData }>()
 </script>
 
@@ -17,15 +19,15 @@ defineProps<{ filing: FilingReviewData }>()
           {{ entry.label }}{{ entry.is_struck ? '（已撤销）' : ''
           }}{{ entry.text ? `：${entry.text}` : '' }}
           <a
-            v-for="paper in papersOf(entry, i === 0)"
+            v-for="paper in docketEntryAttachments(entry, i === 0)"
             :key="paper.sm3"
-            :href="casePaperUrl(filing, paper.sm3)"
+            :href="caseDocumentUrl(filing, paper.sm3)"
             target="_blank"
             rel="noopener"
             >{{ paper.name }}</a
           >
           <span v-if="entry.to" class="soft more">由{{ entry.from }}移送{{ entry.to }}</span>
-          <span class="soft more">{{ doneBy(entry) }}</span>
+          <span class="soft more">{{ describeDocketEntryAuthor(entry) }}</span>
         </span>
       </li>
     </ol>

@@ -9,30 +9,38 @@ import { longDate } from '../../common/format'
 import StatusBadge, { type Tone } from '../../common/StatusBadge.vue'
 import { session } from '../../common/session'
 import RecordingTimeline from '../../common/RecordingTimeline.vue'
-import type { Exhibit, FilingReviewData } from './review'
+import type { Exhibit, FilingReviewData } from './filing-review'
 
 /**
- * A filing's evidence with the court's own verification results. The bank's claims are not used.
+ * Lists a filing's evidence with the results of the court's own verification. Verification results
+ * reported by the bank are not used.
  */
 const props = defineProps<{
   filing: FilingReviewData
-  lit: Set<Exhibit>
-  fileAt: (sm3: string) => string
+  highlighted: Set<Exhibit>
+  fileUrl: (sm3: string) => string
 }>()
 defineEmits<{ pick: [item: Exhibit] }>()
 const TONES: Record<string, Tone> = { uncertified: 'warn', pending: 'info' }
-const isUnaltered = (result: string) => result === 'matches' || result === 'late'
+const isEvidenceUnaltered = (verificationResult: string) =>
+  verificationResult === 'matches' || verificationResult === 'late'
 
-/** An item's badge. A matching file shows its recording delay, never just "matches" (一致). */
-const markOf = (e: Exhibit): { tone: Tone; short: string } => {
-  if (!isUnaltered(e.result)) return { tone: TONES[e.result] ?? 'bad', short: e.result_label }
-  return e.fixing ? recordingDelayBadge(e.fixing) : { tone: 'wait', short: '暂无法核对' }
+/**
+ * Returns the badge for an exhibit's verification result. For an unaltered file it shows how long
+ * after the event the file was recorded as evidence, and never just "matches".
+ */
+const exhibitVerificationBadge = (exhibit: Exhibit): { tone: Tone; short: string } => {
+  if (!isEvidenceUnaltered(exhibit.result))
+    return { tone: TONES[exhibit.result] ?? 'bad', short: exhibit.result_label }
+  return exhibit.fixing
+    ? recordingDelayBadge(exhibit.fixing)
+    : { tone: 'wait', short: '暂无法核对' }
 }
 const items = computed(() =>
   props.filing.evidence.map((e) => ({
     e,
-    mark: markOf(e),
-    fixing: isUnaltered(e.result) ? e.fixing : undefined,
+    mark: exhibitVerificationBadge(e),
+    fixing: isEvidenceUnaltered(e.result) ? e.fixing : undefined,
   })),
 )
 const axis = computed(() =>
@@ -41,29 +49,33 @@ const axis = computed(() =>
     session.value?.today ?? '',
   ),
 )
-type UnderlyingRecord = NonNullable<Exhibit['records']>[number]
-const recordMark = (r: UnderlyingRecord): { tone: Tone; short: string } =>
-  isUnaltered(r.result)
-    ? r.kind === 'evidence.correction'
+type ExhibitSourceRecord = NonNullable<Exhibit['records']>[number]
+const recordVerificationBadge = (record: ExhibitSourceRecord): { tone: Tone; short: string } =>
+  isEvidenceUnaltered(record.result)
+    ? record.kind === 'evidence.correction'
       ? { tone: 'wait', short: '事后更正' }
-      : recordingDelayBadge(r)
+      : recordingDelayBadge(record)
     : {
-        tone: TONES[r.result] ?? 'bad',
-        short: r.result === 'pending' ? '尚未核验' : '未通过核验',
+        tone: TONES[record.result] ?? 'bad',
+        short: record.result === 'pending' ? '尚未核验' : '未通过核验',
       }
-const dayOr = (day: string | undefined, otherwise: string) => (day ? longDate(day) : otherwise)
-/** A report line's indentation level. The report is plain text with two spaces for each level. */
-const depthOf = (line: string) => Math.min(3, line.search(/\S/) / 2)
+const formatDateOrFallback = (day: string | undefined, fallback: string) =>
+  day ? longDate(day) : fallback
+/**
+ * The indentation level of a line in an exhibit's verification report, which is plain text with two
+ * spaces for each level.
+ */
+const reportLineIndentLevel = (line: string) => Math.min(3, line.search(/\S/) / 2)
 </script>
 
 <template>
   <p v-if="!filing.evidence.length" class="note how">未提交证据。登记立案不以证据齐全为条件。</p>
   <p v-else class="note how no-print">
-    <a :href="fileAt('report.pdf')" target="_blank" rel="noopener">证据核验报告</a>
+    <a :href="fileUrl('report.pdf')" target="_blank" rel="noopener">证据核验报告</a>
     <a
       v-if="filing.kind === 'first_instance'"
       class="whole"
-      :href="fileAt('case.html')"
+      :href="fileUrl('case.html')"
       :download="`${filing.case_number ?? filing.reference}案件材料.html`"
       >下载全部材料和证书</a
     >
@@ -72,12 +84,12 @@ const depthOf = (line: string) => Math.min(3, line.search(/\S/) / 2)
     <li
       v-for="{ e, mark, fixing } in items"
       :key="e.number"
-      :class="{ lit: lit.has(e) }"
+      :class="{ lit: highlighted.has(e) }"
       @click="$emit('pick', e)"
     >
       <span class="num soft">{{ e.number }}</span>
       <div>
-        <a v-if="e.sm3" :href="fileAt(e.sm3)" target="_blank" rel="noopener">{{ e.name }}</a>
+        <a v-if="e.sm3" :href="fileUrl(e.sm3)" target="_blank" rel="noopener">{{ e.name }}</a>
         <b v-else>{{ e.name }}</b>
         <p v-if="e.proves">原告所称证明目的：{{ e.proves }}</p>
       </div>
@@ -86,8 +98,8 @@ const depthOf = (line: string) => Math.min(3, line.search(/\S/) / 2)
         <RecordingTimeline :of="fixing" v-bind="axis" />
         <p v-if="!fixing.basis || mark.tone === 'ok'" class="days">
           <span>{{
-            fixing.basis ? '为起诉制作' : `发生 ${dayOr(fixing.happened, '未载明')}`
-          }}</span><span>存证 {{ dayOr(fixing.fixed, '') }}，此后一致</span>
+            fixing.basis ? '为起诉制作' : `发生 ${formatDateOrFallback(fixing.happened, '未载明')}`
+          }}</span><span>存证 {{ formatDateOrFallback(fixing.fixed, '') }}，此后一致</span>
         </p>
         <p v-if="mark.tone !== 'ok'" class="says" :class="mark.tone">
           {{ describeRecordingDelay(fixing) }}
@@ -102,13 +114,20 @@ const depthOf = (line: string) => Math.min(3, line.search(/\S/) / 2)
       <details v-if="e.records?.length" @click.stop>
         <summary>已提交的 {{ e.records.length }} 条记录</summary>
         <p v-for="(r, i) in e.records" :key="i" class="record">
-          <span>{{ r.kind_label ?? '记录' }} {{ dayOr(r.happened, '') }}</span>
-          <StatusBadge :tone="recordMark(r).tone" plain>{{ recordMark(r).short }}</StatusBadge>
+          <span>{{ r.kind_label ?? '记录' }} {{ formatDateOrFallback(r.happened, '') }}</span>
+          <StatusBadge :tone="recordVerificationBadge(r).tone" plain>{{
+            recordVerificationBadge(r).short
+          }}</StatusBadge>
         </p>
       </details>
       <details v-if="e.report" @click.stop>
         <summary>逐项结果</summary>
-        <p v-for="(line, i) in e.report" :key="i" :class="`d${depthOf(line)}`" translate="no">
+        <p
+          v-for="(line, i) in e.report"
+          :key="i"
+          :class="`d${reportLineIndentLevel(line)}`"
+          translate="no"
+        >
           {{ line.trim() }}
         </p>
       </details>

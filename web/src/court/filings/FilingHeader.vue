@@ -2,21 +2,22 @@
 import { computed, watchEffect } from 'vue'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { daysLeftText, longDate, monthDay, formatYuan } from '../../common/format'
-import { joinClauses } from '../ui/clauses'
+import { joinClauses } from '../ui/join-clauses'
 import DocketList from './DocketList.vue'
-import type { FilingReviewData } from './review'
-import { menuPathOf } from '../appeals/appealed-cases'
+import type { FilingReviewData } from './filing-review'
+import { menuEntryPathForPage } from '../appeals/appealed-cases'
 
 /**
- * A filing's header: the filer, the state, and two dates on separate lines. The first receipt stops
- * limitation and never changes. The review period restarts after a supplement.
+ * A filing's header, with the filer, the status and two separate dates. The date of first receipt
+ * interrupts the limitation period and never changes. The deadline for the court's review restarts
+ * when the filer supplements the filing.
  */
 const props = defineProps<{ filing: FilingReviewData; name: string; today: string }>()
 const plaintiff = computed(
   () => props.filing.points.find((p) => p.role === 'plaintiff')?.value ?? '',
 )
 const referral = computed(() => props.filing.registration?.referral)
-const isLast = computed(() => !!props.filing.due && props.filing.due <= props.today)
+const isDueToday = computed(() => !!props.filing.due && props.filing.due <= props.today)
 const received = computed(
   () => `${longDate(props.filing.received_at)} ${props.filing.received_at.slice(11, 16)}`,
 )
@@ -30,7 +31,7 @@ watchEffect((onCleanup) => {
 <template>
   <div class="bar">
     <RouterLink
-      v-if="menuPathOf($route.path) === '/appeals'"
+      v-if="menuEntryPathForPage($route.path) === '/appeals'"
       class="back no-print"
       to="/appeals"
       aria-label="返回二审案件"
@@ -45,7 +46,7 @@ watchEffect((onCleanup) => {
         <span>编号 {{ filing.reference }}</span>
       </p>
     </div>
-    <StatusBadge v-if="filing.view === 'decide' && isLast" tone="bad" clock
+    <StatusBadge v-if="filing.view === 'decide' && isDueToday" tone="bad" clock
       >今日须作出决定</StatusBadge
     >
     <StatusBadge v-else-if="referral === 'dismissed'" tone="wait"

@@ -10,35 +10,35 @@ import CourtDocument from '../../common/CourtDocument.vue'
 import { useKeyboardShortcuts } from '../../common/keyboard'
 import { useLoad } from '../../common/use-load'
 import { session } from '../../common/session'
-import ConfirmAcceptance from './ConfirmAcceptance.vue'
-import RequestSupplement from './RequestSupplement.vue'
+import ConfirmFilingAcceptance from './ConfirmFilingAcceptance.vue'
+import SupplementRequestForm from './SupplementRequestForm.vue'
 import SupplementRequestPane from './SupplementRequestPane.vue'
-import ChecksPane from './ChecksPane.vue'
-import CorrectCase from './CorrectCase.vue'
-import Corrections from './Corrections.vue'
+import AutomaticChecksPane from './AutomaticChecksPane.vue'
+import CorrectRegistrationForm from './CorrectRegistrationForm.vue'
+import RegistrationCorrections from './RegistrationCorrections.vue'
 import EvidencePane from './EvidencePane.vue'
-import FiledPapers from './FiledPapers.vue'
+import FiledDocuments from './FiledDocuments.vue'
 import FilingHeader from './FilingHeader.vue'
-import IssuePaper, { type PaperAction } from '../cases/IssuePaper.vue'
-import MatchCaseNumber from './MatchCaseNumber.vue'
+import RulingOrNoticeForm, { type RulingOrNoticeOption } from '../cases/RulingOrNoticeForm.vue'
+import ExistingCaseNumberForm from './ExistingCaseNumberForm.vue'
 import TransferFiling from './TransferFiling.vue'
 import LostDocketEntries from './LostDocketEntries.vue'
-import UpholdCase from './UpholdCase.vue'
-import { problemsOf } from './filing-problems'
-import { casePagePath } from '../cases/cases'
+import LetCaseProceedForm from './LetCaseProceedForm.vue'
+import { describeFilingProblems } from './filing-problems'
+import { casePagePath } from '../cases/case-actions'
 import { court } from '../client'
 import { closeDropdowns } from '../ui/dropdowns'
 import {
-  queueCorrection,
+  queueRegistrationCorrection,
   queueFilingAction,
-  isDecided,
-  isPending,
-  sendPaper,
-  type Correction,
+  isFilingDecided,
+  hasPendingFilingAction,
+  sendRulingOrNotice,
+  type RegistrationCorrection,
   type FilingActionRequest,
-} from './pending-actions'
-import { defendantsOf, useLinkedPanes } from './review'
-import { inOrder, filingPath, queue, queueHome } from './queue'
+} from './filing-actions'
+import { abbreviateDefendantNames, useLinkedReviewPanes } from './filing-review'
+import { sortFilingsByUrgency, filingPagePath, reviewQueue, reviewReturnPath } from './review-queue'
 
 const props = defineProps<{ organisation: string; reference: string }>()
 const router = useRouter()
@@ -48,91 +48,127 @@ const { data, error, isLoading, reload, startPolling } = useLoad(() =>
     court.GET('/api/filings/{organisation}/{reference}', { params: { path: path.value } }),
   ),
 )
-const { chosen, litChecks, litItems, pickCheck, pickFigure, pickItem, begin } = useLinkedPanes(data)
+const {
+  chosen,
+  highlightedChecks,
+  highlightedExhibits,
+  pickCheck,
+  pickFigure,
+  pickExhibit,
+  selectWorstProblem,
+} = useLinkedReviewPanes(data)
 const panes = ref<HTMLElement>()
-const sheet = ref<
+const openForm = ref<
   '' | 'supplement' | 'transfer' | 'ruling' | 'notice' | 'open' | 'case' | 'correct' | 'uphold'
 >('')
 const isSending = ref(false)
-const HEAD = 44 // the height of a pane's header, in px
+const PANE_HEADER_HEIGHT = 44 // the height of a pane's header, in px
 
 watch(path, () => {
   data.value = undefined
-  sheet.value = ''
+  openForm.value = ''
   void reload()
 })
 watch(sendAttemptCount, reload)
-watch(sheet, () => closeDropdowns())
+watch(openForm, () => closeDropdowns())
 let seen = ''
 watch(data, (filing) => {
   const now = filing ? `${filing.organisation}/${filing.reference}/${filing.version}` : ''
-  if (now && now !== seen) begin()
+  if (now && now !== seen) selectWorstProblem()
   seen = now || seen
 })
-// Each pane scrolls its own highlighted part into view. The page itself does not scroll.
+// When the selection changes, scroll each of the three panes to its highlighted item. The page
+// itself does not scroll.
 watch(chosen, async () => {
   await nextTick()
   for (const pane of panes.value?.querySelectorAll('section') ?? []) {
     const part = pane.querySelector('.lit, .on, .marked')?.getBoundingClientRect()
     const { top, bottom, height } = pane.getBoundingClientRect()
-    if (part && (part.top < top + HEAD || part.bottom > bottom))
+    if (part && (part.top < top + PANE_HEADER_HEIGHT || part.bottom > bottom))
       pane.scrollTop += part.top - top - height / 3
   }
 })
 // Poll for the case number, which the case system assigns a few seconds after registration.
 startPolling(3, () => data.value?.view === 'approved')
 
-const name = computed(() => defendantsOf(data.value))
-const fileAt = (sm3: string) => `/api${filingPath(path.value)}/files/${sm3}`
+const name = computed(() => abbreviateDefendantNames(data.value))
+const filingFileUrl = (sm3Hash: string) => `/api${filingPagePath(path.value)}/files/${sm3Hash}`
 
-// A user who arrives by a direct link has no queue yet, so load the default one.
-if (queue.value.length === 0)
+// A user who opens a filing by a direct link has no review queue yet, so fill the queue with the
+// filings that await a decision.
+if (reviewQueue.value.length === 0)
   void court
     .GET('/api/inbox', { params: { query: { view: 'decide' } } })
-    .then((answer) => (queue.value = inOrder(answer.data?.filings ?? [])))
-const place = computed(() =>
-  queue.value.findIndex(
+    .then((answer) => (reviewQueue.value = sortFilingsByUrgency(answer.data?.filings ?? [])))
+const queueIndex = computed(() =>
+  reviewQueue.value.findIndex(
     (f) => f.reference === props.reference && f.organisation === props.organisation,
   ),
 )
-const step = (n: number) => {
-  const to = queue.value[place.value + n]
-  if (to) void router.push(filingPath(to))
+const openAdjacentFiling = (offset: number) => {
+  const to = reviewQueue.value[queueIndex.value + offset]
+  if (to) void router.push(filingPagePath(to))
 }
-const openNext = () => {
-  const rest = [...queue.value.slice(place.value + 1), ...queue.value.slice(0, place.value + 1)]
-  const next = rest.find((f) => f.view === 'decide' && !isDecided(f))
-  void router.push(next ? filingPath(next) : queueHome.value)
+const openNextUndecidedFiling = () => {
+  const rest = [
+    ...reviewQueue.value.slice(queueIndex.value + 1),
+    ...reviewQueue.value.slice(0, queueIndex.value + 1),
+  ]
+  const next = rest.find((f) => f.view === 'decide' && !isFilingDecided(f))
+  void router.push(next ? filingPagePath(next) : reviewReturnPath.value)
 }
 
-const can = (act: string) =>
-  !isPending(path.value) && (data.value?.acts.some((allowed) => allowed === act) ?? false)
-const seenVersion = () => ({ ...path.value, version: data.value!.version, name: name.value })
-const decide = (says: string, order: FilingActionRequest) => {
-  sheet.value = ''
-  if (isPending(path.value)) return
-  queueFilingAction(seenVersion(), says, order)
-  openNext()
+const isFilingActionAllowed = (action: string) =>
+  !hasPendingFilingAction(path.value) &&
+  (data.value?.acts.some((allowed) => allowed === action) ?? false)
+const filingAtDisplayedVersion = () => ({
+  ...path.value,
+  version: data.value!.version,
+  name: name.value,
+})
+const decideFilingAndOpenNext = (actionLabel: string, request: FilingActionRequest) => {
+  openForm.value = ''
+  if (hasPendingFilingAction(path.value)) return
+  queueFilingAction(filingAtDisplayedVersion(), actionLabel, request)
+  openNextUndecidedFiling()
 }
-const registration = computed(() => (isPending(path.value) ? undefined : data.value?.registration))
-const correct = (says: string, correction: Correction) => {
-  sheet.value = ''
-  if (isPending(path.value)) return
-  queueCorrection(seenVersion(), says, correction)
+const registration = computed(() =>
+  hasPendingFilingAction(path.value) ? undefined : data.value?.registration,
+)
+const correctRegistration = (actionLabel: string, correction: RegistrationCorrection) => {
+  openForm.value = ''
+  if (hasPendingFilingAction(path.value)) return
+  queueRegistrationCorrection(filingAtDisplayedVersion(), actionLabel, correction)
   if (correction.court) void router.push('/transfers')
 }
-const uphold = (text: string) => {
-  sheet.value = ''
-  if (!isPending(path.value)) queueFilingAction(seenVersion(), '继续审理', { act: 'uphold', text })
+const letCaseProceedAfterReferral = (reason: string) => {
+  openForm.value = ''
+  if (!hasPendingFilingAction(path.value))
+    queueFilingAction(filingAtDisplayedVersion(), '继续审理', { act: 'uphold', text: reason })
 }
-const enter = (act: 'enter' | 'reject', told: { id: number; label: string }) =>
-  queueFilingAction(seenVersion(), `${act === 'enter' ? '补登' : '否认'}“${told.label}”`, {
-    act,
-    entry: told.id,
-  })
-const issuePaper = async (act: PaperAction, text: string, paper: File) => {
+const restoreOrRejectLostEntry = (
+  act: 'enter' | 'reject',
+  lostEntry: { id: number; label: string },
+) =>
+  queueFilingAction(
+    filingAtDisplayedVersion(),
+    `${act === 'enter' ? '补登' : '否认'}“${lostEntry.label}”`,
+    {
+      act,
+      entry: lostEntry.id,
+    },
+  )
+const issueRulingOrNotice = async (action: RulingOrNoticeOption, note: string, pdf: File) => {
   isSending.value = true
-  if (await sendPaper({ ...seenVersion(), ...act.request }, act, text, paper)) sheet.value = ''
+  if (
+    await sendRulingOrNotice(
+      { ...filingAtDisplayedVersion(), ...action.request },
+      action,
+      note,
+      pdf,
+    )
+  )
+    openForm.value = ''
   isSending.value = false
 }
 const RULINGS: Record<string, string> = {
@@ -141,7 +177,7 @@ const RULINGS: Record<string, string> = {
   'deem-withdrawn': '裁定按撤诉处理',
 }
 /** The rulings that the judge can make. Those on pending motions come first. */
-const rulings = computed<PaperAction[]>(() => [
+const rulings = computed<RulingOrNoticeOption[]>(() => [
   ...(data.value?.requests ?? []).flatMap((request) => [
     { act: 'grant' as const, name: `裁定准许${request.kind_label}`, request },
     { act: 'refuse' as const, name: `裁定不准许${request.kind_label}`, request },
@@ -149,32 +185,32 @@ const rulings = computed<PaperAction[]>(() => [
   ...(registration.value?.can_rule ? [{ act: 'dismiss' as const, name: '裁定驳回起诉' }] : []),
   ...(data.value?.acts ?? [])
     .filter((a) => a in RULINGS && !(a === 'withdraw' && data.value?.requests.length))
-    .map((a) => ({ act: a as PaperAction['act'], name: RULINGS[a]! })),
+    .map((a) => ({ act: a as RulingOrNoticeOption['act'], name: RULINGS[a]! })),
 ])
-const NOTICE: PaperAction[] = [{ act: 'notice', name: '发出通知书' }]
-const toggle = (which: 'supplement' | 'transfer') =>
-  can(which) && (sheet.value = sheet.value === which ? '' : which)
-const open = computed(() => (data.value ? problemsOf(data.value) : []))
-/** A docket note about the problems that were still open at registration. */
+const NOTICE: RulingOrNoticeOption[] = [{ act: 'notice', name: '发出通知书' }]
+const toggleActionForm = (formName: 'supplement' | 'transfer') =>
+  isFilingActionAllowed(formName) && (openForm.value = openForm.value === formName ? '' : formName)
+const openProblems = computed(() => (data.value ? describeFilingProblems(data.value) : []))
+/** The note that is added to the docket if the filing is registered despite open problems. */
 const remark = computed(() =>
-  open.value.length ? `登记时的核对结果：${data.value?.heading.says}` : undefined,
+  openProblems.value.length ? `登记时的核对结果：${data.value?.heading.says}` : undefined,
 )
-const acceptAnyway = () => {
-  if (data.value?.cases.length) sheet.value = 'case'
-  else decide('登记立案', { act: 'accept', text: remark.value })
+const acceptFilingDespiteProblems = () => {
+  if (data.value?.cases.length) openForm.value = 'case'
+  else decideFilingAndOpenNext('登记立案', { act: 'accept', text: remark.value })
 }
-const accept = () => {
-  if (!can('accept') || sheet.value) return
-  if (open.value.length) sheet.value = 'open'
-  else acceptAnyway()
+const acceptFilingOrAskToConfirm = () => {
+  if (!isFilingActionAllowed('accept') || openForm.value) return
+  if (openProblems.value.length) openForm.value = 'open'
+  else acceptFilingDespiteProblems()
 }
 useKeyboardShortcuts({
-  a: accept,
-  s: () => toggle('supplement'),
-  t: () => toggle('transfer'),
-  j: () => step(1),
-  k: () => step(-1),
-  Escape: () => !closeDropdowns() && !sheet.value && router.push(queueHome.value),
+  a: acceptFilingOrAskToConfirm,
+  s: () => toggleActionForm('supplement'),
+  t: () => toggleActionForm('transfer'),
+  j: () => openAdjacentFiling(1),
+  k: () => openAdjacentFiling(-1),
+  Escape: () => !closeDropdowns() && !openForm.value && router.push(reviewReturnPath.value),
 })
 </script>
 
@@ -186,17 +222,25 @@ useKeyboardShortcuts({
   <EmptyState v-if="!data && isLoading" kind="loading" />
   <template v-if="data">
     <FilingHeader :filing="data" :name="name" :today="session?.today ?? ''">
-      <div v-if="queue.length > 1" class="pager">
-        <button type="button" data-moves :disabled="place <= 0" title="上一件" @click="step(-1)">
-          ‹<kbd>K</kbd><span class="sr">上一件</span>
-        </button>
-        <span v-if="place >= 0" class="num">{{ place + 1 }} / {{ queue.length }}</span>
+      <div v-if="reviewQueue.length > 1" class="pager">
         <button
           type="button"
           data-moves
-          :disabled="place >= queue.length - 1"
+          :disabled="queueIndex <= 0"
+          title="上一件"
+          @click="openAdjacentFiling(-1)"
+        >
+          ‹<kbd>K</kbd><span class="sr">上一件</span>
+        </button>
+        <span v-if="queueIndex >= 0" class="num"
+          >{{ queueIndex + 1 }} / {{ reviewQueue.length }}</span
+        >
+        <button
+          type="button"
+          data-moves
+          :disabled="queueIndex >= reviewQueue.length - 1"
           title="下一件"
-          @click="step(1)"
+          @click="openAdjacentFiling(1)"
         >
           <kbd>J</kbd>›<span class="sr">下一件</span>
         </button>
@@ -207,37 +251,50 @@ useKeyboardShortcuts({
         >案件进展</el-button
       >
       <el-button
-        v-if="can('transfer')"
-        :aria-expanded="sheet === 'transfer'"
-        @click="toggle('transfer')"
+        v-if="isFilingActionAllowed('transfer')"
+        :aria-expanded="openForm === 'transfer'"
+        @click="toggleActionForm('transfer')"
         >移送<kbd>T</kbd></el-button
       >
       <el-button
-        v-if="can('supplement')"
-        :aria-expanded="sheet === 'supplement'"
-        @click="toggle('supplement')"
+        v-if="isFilingActionAllowed('supplement')"
+        :aria-expanded="openForm === 'supplement'"
+        @click="toggleActionForm('supplement')"
         >要求补正<kbd>S</kbd></el-button
       >
-      <el-button v-if="can('return')" @click="decide('退回', { act: 'return' })">退回</el-button>
-      <el-button v-if="can('accept')" type="primary" @click="accept"
+      <el-button
+        v-if="isFilingActionAllowed('return')"
+        @click="decideFilingAndOpenNext('退回', { act: 'return' })"
+        >退回</el-button
+      >
+      <el-button
+        v-if="isFilingActionAllowed('accept')"
+        type="primary"
+        @click="acceptFilingOrAskToConfirm"
         >登记立案<kbd>A</kbd></el-button
       >
-      <el-button v-if="rulings.length" :aria-expanded="sheet === 'ruling'" @click="sheet = 'ruling'"
+      <el-button
+        v-if="rulings.length"
+        :aria-expanded="openForm === 'ruling'"
+        @click="openForm = 'ruling'"
         >作出裁定</el-button
       >
-      <el-button v-if="can('notice')" :aria-expanded="sheet === 'notice'" @click="sheet = 'notice'"
+      <el-button
+        v-if="isFilingActionAllowed('notice')"
+        :aria-expanded="openForm === 'notice'"
+        @click="openForm = 'notice'"
         >发受理案件通知书</el-button
       >
       <el-button
         v-if="registration?.can_rule"
-        :aria-expanded="sheet === 'uphold'"
-        @click="sheet = 'uphold'"
+        :aria-expanded="openForm === 'uphold'"
+        @click="openForm = 'uphold'"
         >继续审理</el-button
       >
       <el-button
         v-if="registration?.can_correct"
-        :aria-expanded="sheet === 'correct'"
-        @click="sheet = 'correct'"
+        :aria-expanded="openForm === 'correct'"
+        @click="openForm = 'correct'"
         >更正登记</el-button
       >
     </FilingHeader>
@@ -246,20 +303,24 @@ useKeyboardShortcuts({
       <StatusBadge :tone="data.heading.tone" plain>{{ data.heading.says }}</StatusBadge>
     </p>
 
-    <Corrections :filing="data" />
+    <RegistrationCorrections :filing="data" />
     <LostDocketEntries
       v-if="data.told.length"
-      :told="data.told"
-      :is-held="isPending(path)"
-      :file-at="fileAt"
-      @decide="enter"
+      :entries="data.told"
+      :is-action-pending="hasPendingFilingAction(path)"
+      :file-url="filingFileUrl"
+      @decide="restoreOrRejectLostEntry"
     />
 
     <div ref="panes" class="panes">
       <section class="panel" aria-label="核对结果" tabindex="0">
         <h2>核对结果</h2>
-        <SupplementRequestPane v-if="data.asked" :asked="data.asked" :file-at="fileAt" />
-        <ChecksPane :checks="data.checks" :lit="litChecks" @pick="pickCheck" />
+        <SupplementRequestPane v-if="data.asked" :request="data.asked" :file-url="filingFileUrl" />
+        <AutomaticChecksPane
+          :checks="data.checks"
+          :highlighted="highlightedChecks"
+          @pick="pickCheck"
+        />
         <div v-if="data.records && data.records.result !== 'none'" class="records">
           <h3>还款记录完整性</h3>
           <LoanRecordsCompleteness :records="data.records" />
@@ -268,13 +329,13 @@ useKeyboardShortcuts({
       <section class="panel" aria-label="起诉状" tabindex="0">
         <h2>
           起诉状
-          <FiledPapers :filing="data" :file-at="fileAt" />
+          <FiledDocuments :filing="data" :file-url="filingFileUrl" />
         </h2>
         <CourtDocument
           v-if="data.complaint"
           :paper="data.complaint"
-          :active="chosen.sources"
-          :marked="chosen.rows"
+          :active="chosen.jsonPointers"
+          :marked="chosen.complaintRows"
           @pick="pickFigure"
         />
         <EmptyState
@@ -286,59 +347,73 @@ useKeyboardShortcuts({
       </section>
       <section class="panel" aria-label="证据" tabindex="0">
         <h2>证据 {{ data.evidence.length }} 份</h2>
-        <EvidencePane :filing="data" :lit="litItems" :file-at="fileAt" @pick="pickItem" />
+        <EvidencePane
+          :filing="data"
+          :highlighted="highlightedExhibits"
+          :file-url="filingFileUrl"
+          @pick="pickExhibit"
+        />
       </section>
     </div>
 
-    <ConfirmAcceptance
-      v-if="sheet === 'open'"
-      :open="open"
-      :can-ask="can('supplement')"
-      @send="acceptAnyway"
-      @ask="sheet = 'supplement'"
-      @close="sheet = ''"
+    <ConfirmFilingAcceptance
+      v-if="openForm === 'open'"
+      :open-problems="openProblems"
+      :can-request-supplement="isFilingActionAllowed('supplement')"
+      @send="acceptFilingDespiteProblems"
+      @ask="openForm = 'supplement'"
+      @close="openForm = ''"
     />
-    <RequestSupplement
-      v-if="sheet === 'supplement'"
+    <SupplementRequestForm
+      v-if="openForm === 'supplement'"
       :filing="data"
-      @send="decide('要求补正', { act: 'supplement', ...$event })"
-      @close="sheet = ''"
+      @send="decideFilingAndOpenNext('要求补正', { act: 'supplement', ...$event })"
+      @close="openForm = ''"
     />
-    <CorrectCase v-if="sheet === 'correct'" :filing="data" @send="correct" @close="sheet = ''" />
-    <UpholdCase v-if="sheet === 'uphold'" @send="uphold" @close="sheet = ''" />
-    <MatchCaseNumber
-      v-if="sheet === 'case'"
+    <CorrectRegistrationForm
+      v-if="openForm === 'correct'"
+      :filing="data"
+      @send="correctRegistration"
+      @close="openForm = ''"
+    />
+    <LetCaseProceedForm
+      v-if="openForm === 'uphold'"
+      @send="letCaseProceedAfterReferral"
+      @close="openForm = ''"
+    />
+    <ExistingCaseNumberForm
+      v-if="openForm === 'case'"
       :cases="data.cases"
-      @send="decide('登记立案', { act: 'accept', case: $event, text: remark })"
-      @close="sheet = ''"
+      @send="decideFilingAndOpenNext('登记立案', { act: 'accept', case: $event, text: remark })"
+      @close="openForm = ''"
     />
     <TransferFiling
-      v-if="sheet === 'transfer'"
+      v-if="openForm === 'transfer'"
       :filing="data"
-      @send="(body, to) => decide(`移送${to}`, { act: 'transfer', ...body })"
-      @close="sheet = ''"
+      @send="(body, to) => decideFilingAndOpenNext(`移送${to}`, { act: 'transfer', ...body })"
+      @close="openForm = ''"
     />
-    <IssuePaper
-      v-if="sheet === 'ruling'"
+    <RulingOrNoticeForm
+      v-if="openForm === 'ruling'"
       title="作出裁定"
       says="裁定书将随案发送给当事人，发出后不能撤销。"
-      paper="裁定书"
+      document-name="裁定书"
       :acts="rulings"
       :is-sending="isSending"
-      @send="issuePaper"
-      @close="sheet = ''"
+      @send="issueRulingOrNotice"
+      @close="openForm = ''"
     />
-    <IssuePaper
-      v-if="sheet === 'notice'"
+    <RulingOrNoticeForm
+      v-if="openForm === 'notice'"
       title="发受理案件通知书"
       says="办案系统未提供通知书。请选择已盖章的通知书，原告即可收到，发出后不能撤销。"
-      paper="通知书"
+      document-name="通知书"
       :acts="NOTICE"
       :is-sending="isSending"
-      @send="issuePaper"
-      @close="sheet = ''"
+      @send="issueRulingOrNotice"
+      @close="openForm = ''"
     />
   </template>
 </template>
 
-<style scoped src="./review.css"></style>
+<style scoped src="./filing-review.css"></style>

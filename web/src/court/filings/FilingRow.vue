@@ -1,18 +1,23 @@
 <script setup lang="ts">
 import StatusBadge from '../../common/StatusBadge.vue'
 import { monthDay, formatYuan } from '../../common/format'
-import { isPending } from './pending-actions'
-import { nameOf, filingPath, stateOf, type Filing } from './queue'
+import { hasPendingFilingAction } from './filing-actions'
+import {
+  abbreviatePartyNames,
+  filingPagePath,
+  filingStateLabel,
+  type FilingSummary,
+} from './review-queue'
 
 /** One filing in a list: the parties, the amount, and any warnings. */
-defineProps<{ filing: Filing; isOn: boolean }>()
+defineProps<{ filing: FilingSummary; isSelected: boolean }>()
 </script>
 
 <template>
-  <tr :class="{ on: isOn }" :aria-current="isOn || undefined">
+  <tr :class="{ on: isSelected }" :aria-current="isSelected || undefined">
     <td>
-      <RouterLink :to="filingPath(filing)" :title="filing.defendants.join('、')">{{
-        nameOf(filing.defendants)
+      <RouterLink :to="filingPagePath(filing)" :title="filing.defendants.join('、')">{{
+        abbreviatePartyNames(filing.defendants)
       }}</RouterLink>
     </td>
     <td class="soft" :title="filing.plaintiffs.join('、')">{{ filing.plaintiffs[0] }}</td>
@@ -29,11 +34,13 @@ defineProps<{ filing: Filing; isOn: boolean }>()
       <StatusBadge v-else tone="ok" plain>{{ filing.evidence }} 份存证后均未改动</StatusBadge>
     </td>
     <td>
-      <StatusBadge v-if="isPending(filing)" tone="info" plain>已决定，即将发出</StatusBadge>
-      <span v-else-if="filing.case_number" class="num"
-        >{{ filing.case_number }} <span class="soft">{{ stateOf(filing) }}</span></span
+      <StatusBadge v-if="hasPendingFilingAction(filing)" tone="info" plain
+        >已决定，即将发出</StatusBadge
       >
-      <span v-else-if="filing.view !== 'decide'" class="soft">{{ stateOf(filing) }}</span>
+      <span v-else-if="filing.case_number" class="num"
+        >{{ filing.case_number }} <span class="soft">{{ filingStateLabel(filing) }}</span></span
+      >
+      <span v-else-if="filing.view !== 'decide'" class="soft">{{ filingStateLabel(filing) }}</span>
       <span
         v-else-if="filing.hints[0]"
         class="hint"

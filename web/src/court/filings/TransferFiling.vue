@@ -2,8 +2,8 @@
 import { ref } from 'vue'
 import { useKeyboardShortcuts } from '../../common/keyboard'
 import ChooseCourt from '../ui/ChooseCourt.vue'
-import type { FilingReviewData } from './review'
-import ActionPanel from '../ui/ActionPanel.vue'
+import type { FilingReviewData } from './filing-review'
+import ActionFormPanel from '../ui/ActionFormPanel.vue'
 
 /** The form for transferring a filing to another court. Its date of first receipt is kept. */
 const props = defineProps<{ filing: FilingReviewData }>()
@@ -13,19 +13,19 @@ const emit = defineEmits<{
 }>()
 const to = ref('')
 const text = ref('')
-const send = () => {
+const submitFilingTransfer = () => {
   const court = props.filing.courts.find((c) => c.code === to.value)
   if (court) emit('send', { court: court.code, text: text.value.trim() }, court.name)
 }
-useKeyboardShortcuts({ Enter: send, Escape: () => emit('close') })
+useKeyboardShortcuts({ Enter: submitFilingTransfer, Escape: () => emit('close') })
 </script>
 
 <template>
-  <ActionPanel
+  <ActionFormPanel
     name="移送"
     title="选择受移送法院"
     says="材料、核验结果和首次提交日一并移送，当事人无需重新提交。"
-    @send="send"
+    @send="submitFilingTransfer"
   >
     <ChooseCourt v-model="to" :courts="filing.courts" />
     <template #send>
@@ -40,5 +40,5 @@ useKeyboardShortcuts({ Enter: send, Escape: () => emit('close') })
       >
       <el-button @click="$emit('close')">取消</el-button>
     </template>
-  </ActionPanel>
+  </ActionFormPanel>
 </template>

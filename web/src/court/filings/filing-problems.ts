@@ -1,14 +1,14 @@
 import { monthDay } from '../../common/format'
-import type { Exhibit, FilingReviewData } from './review'
+import type { Exhibit, FilingReviewData } from './filing-review'
 
-const checkProblems = (filing: FilingReviewData) =>
+const failedOrDoubtfulChecks = (filing: FilingReviewData) =>
   ['bad', 'warn'].flatMap((tone) => filing.checks.filter((check) => check.tone === tone))
 
-/** Puts a name in title marks (《》), unless it already has them, as a contract's name does. */
-const titled = (name = ''): string => (name.includes('《') ? name : `《${name}》`)
+/** Wraps a document's name in Chinese title marks (《》), unless the name already has them. */
+const wrapInChineseTitleMarks = (name = ''): string => (name.includes('《') ? name : `《${name}》`)
 
 /** Returns the problem with an item of evidence, or '' if there is none. */
-const exhibitProblems = (item: Exhibit): string => {
+const describeExhibitProblem = (item: Exhibit): string => {
   const isUnaltered = /^(matches|late)$/.test(item.result)
   if (isUnaltered && item.fixing) return item.fixing.tone === 'warn' ? item.fixing.short : ''
   return item.result === 'matches' ? '' : item.result_label
@@ -19,20 +19,25 @@ const exhibitProblems = (item: Exhibit): string => {
  * doubtful checks, evidence that is altered, late or unchecked, and supplements that are still
  * missing.
  */
-export const problemsOf = (filing: FilingReviewData): string[] => {
-  const checks = checkProblems(filing)
+export const describeFilingProblems = (filing: FilingReviewData): string[] => {
+  const checks = failedOrDoubtfulChecks(filing)
   const items = filing.evidence.filter(
-    (item) => exhibitProblems(item) && !checks.some((c) => c.at === `/evidence/${item.number}`),
+    (item) =>
+      describeExhibitProblem(item) && !checks.some((c) => c.at === `/evidence/${item.number}`),
   )
   const due = filing.supplement
   const lines = [
     ...checks.map((check) => `${check.what}：${check.says}`),
-    ...items.map((item) => `证据 ${item.number}${titled(item.name)}：${exhibitProblems(item)}`),
+    ...items.map(
+      (item) =>
+        `证据 ${item.number}${wrapInChineseTitleMarks(item.name)}：${describeExhibitProblem(item)}`,
+    ),
     ...(filing.asked?.items ?? [])
       .filter((item) => item.result !== 'came')
       .map((item) => `要求补正的“${item.what}”：${item.says}`),
     ...(due ? [`要求补正的 ${due.reasons.length} 项尚未提交，期限至${monthDay(due.due_by)}`] : []),
   ]
-  // Any other warning in the review's heading also needs the clerk's confirmation.
+  // If no specific problem was found but the review's summary is a warning, return that summary, so
+  // that the clerk must still confirm the registration.
   return lines.length || !/warn|bad/.test(filing.heading.tone) ? lines : [filing.heading.says]
 }

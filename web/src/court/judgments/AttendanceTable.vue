@@ -7,66 +7,79 @@ import { monthDay } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { session } from '../../common/session'
 import { court } from '../client'
-import { useSending } from '../ui/sending'
-import { ROLES, WAYS, type Attendance, type AttendanceRow } from '../cases/case-queries'
+import { useFormSubmission } from '../ui/form-submission'
+import {
+  ROLES,
+  SERVICE_METHODS,
+  type HearingAttendance,
+  type PartyAttendance,
+} from '../cases/case-queries'
 
 /**
- * Enters the attendance of all parties in one or many cases with one click. The rows start with the
- * server's proposals, and the user's changes survive a reload of the cases.
+ * Records the hearing attendance of all parties in one or more cases with a single submission. The
+ * server prefills the rows, and the user's edits are kept when the cases are reloaded.
  */
-const props = defineProps<{ cases: Attendance[] }>()
+const props = defineProps<{ cases: HearingAttendance[] }>()
 const emit = defineEmits<{ entered: [] }>()
-type AttendanceInput = Pick<AttendanceRow, 'result' | 'came_on' | 'way'>
+type AttendanceInput = Pick<PartyAttendance, 'result' | 'came_on' | 'way'>
 const changes = reactive(new Map<string, Partial<AttendanceInput>>())
 
 const groups = computed(() =>
-  props.cases.map((one) => ({
-    one,
-    rows: one.parties.map((row) => {
-      const key = [one.organisation, one.reference, one.hearing_on, row.party].join('/')
+  props.cases.map((courtCase) => ({
+    courtCase,
+    rows: courtCase.parties.map((row) => {
+      const key = [
+        courtCase.organisation,
+        courtCase.reference,
+        courtCase.hearing_on,
+        row.party,
+      ].join('/')
       return { ...row, ...changes.get(key), key, is_entered: row.is_entered && !changes.has(key) }
     }),
   })),
 )
 const rows = computed(() => groups.value.flatMap((group) => group.rows))
-const open = computed(() => rows.value.filter((row) => !row.is_entered))
-const lacksWay = computed(() => open.value.filter((row) => row.result === 'absent' && !row.way))
-const lacking = computed(() =>
-  open.value.filter((row) => row.result === 'absent' && !(row.came_on && row.way)),
+const unrecordedRows = computed(() => rows.value.filter((row) => !row.is_entered))
+const rowsWithoutMethod = computed(() =>
+  unrecordedRows.value.filter((row) => row.result === 'absent' && !row.way),
 )
-const change = (key: string, said: Partial<AttendanceInput>) =>
-  changes.set(key, { ...changes.get(key), ...said })
-const methodIn = (event: Event) =>
+const incompleteRows = computed(() =>
+  unrecordedRows.value.filter((row) => row.result === 'absent' && !(row.came_on && row.way)),
+)
+const editAttendanceRow = (rowKey: string, edits: Partial<AttendanceInput>) =>
+  changes.set(rowKey, { ...changes.get(rowKey), ...edits })
+const selectedServiceMethod = (event: Event) =>
   (event.target as HTMLSelectElement).value as AttendanceInput['way']
-const fillMethods = (way: AttendanceInput['way']) => {
-  for (const row of lacksWay.value) change(row.key, { way })
+const fillMissingServiceMethods = (method: AttendanceInput['way']) => {
+  for (const row of rowsWithoutMethod.value) editAttendanceRow(row.key, { way: method })
 }
-const setDefendants = (result: AttendanceInput['result']) => {
-  for (const row of open.value) if (row.role === 'defendant') change(row.key, { result })
+const setAllDefendantsAttendance = (result: AttendanceInput['result']) => {
+  for (const row of unrecordedRows.value)
+    if (row.role === 'defendant') editAttendanceRow(row.key, { result })
 }
 const summons = ref<Partial<AttendanceInput>>({ came_on: '' })
-const setSummons = () => {
+const applySummonsToAbsentParties = () => {
   const { came_on, way } = summons.value
-  for (const row of open.value)
+  for (const row of unrecordedRows.value)
     if (row.result === 'absent')
-      change(row.key, { came_on: came_on || row.came_on, way: way ?? row.way })
+      editAttendanceRow(row.key, { came_on: came_on || row.came_on, way: way ?? row.way })
 }
 
-const { isSending, refusal, attempt } = useSending()
-const send = () =>
+const { isSending, refusal, attempt } = useFormSubmission()
+const submitAttendance = () =>
   attempt(async () => {
     const cases = groups.value
-      .map(({ one: { organisation, reference, hearing_on = '' }, rows: own }) => ({
+      .map(({ courtCase: { organisation, reference, hearing_on = '' }, rows: caseRows }) => ({
         organisation,
         reference,
         hearing_on,
-        parties: own
+        parties: caseRows
           .filter((row) => !row.is_entered)
           .map(({ party, result, came_on, way }) =>
             result === 'absent' ? { party, result, came_on, way } : { party, result },
           ),
       }))
-      .filter((one) => one.parties.length)
+      .filter((courtCase) => courtCase.parties.length)
     await getDataOrThrow(court.POST('/api/attendance', { body: { cases } }))
     changes.clear()
     sendAttemptCount.value++
@@ -75,24 +88,24 @@ const send = () =>
 </script>
 
 <template>
-  <form @submit.prevent="send">
-    <div v-if="cases.length > 1 && open.length" class="bar">
+  <form @submit.prevent="submitAttendance">
+    <div v-if="cases.length > 1 && unrecordedRows.length" class="bar">
       <span>未登记的被告均设为</span>
-      <el-button @click="setDefendants('present')">到庭</el-button>
-      <el-button @click="setDefendants('absent')">未到庭</el-button>
+      <el-button @click="setAllDefendantsAttendance('present')">到庭</el-button>
+      <el-button @click="setAllDefendantsAttendance('absent')">未到庭</el-button>
       <label class="push" for="all-summons">未到庭者的传票</label>
       <DayField id="all-summons" v-model="summons.came_on" :latest="session?.today" />
       <label
         ><select
           :value="summons.way ?? ''"
           aria-label="未到庭者的传票送达方式"
-          @change="summons.way = methodIn($event)"
+          @change="summons.way = selectedServiceMethod($event)"
         >
           <option value="" disabled>送达方式</option>
-          <option v-for="(word, way) in WAYS" :key="way" :value="way">{{ word }}</option>
+          <option v-for="(word, way) in SERVICE_METHODS" :key="way" :value="way">{{ word }}</option>
         </select></label
       >
-      <el-button :disabled="!summons.came_on && !summons.way" @click="setSummons"
+      <el-button :disabled="!summons.came_on && !summons.way" @click="applySummonsToAbsentParties"
         >填入全部</el-button
       >
     </div>
@@ -105,10 +118,14 @@ const send = () =>
           <th scope="col">送达方式</th>
         </tr>
       </thead>
-      <tbody v-for="{ one, rows: own } in groups" :key="`${one.organisation}/${one.reference}`">
+      <tbody
+        v-for="{ courtCase, rows: own } in groups"
+        :key="`${courtCase.organisation}/${courtCase.reference}`"
+      >
         <tr v-if="cases.length > 1">
           <th colspan="4" scope="rowgroup">
-            {{ one.case_number }} {{ one.hearing_on && monthDay(one.hearing_on) }}开庭
+            {{ courtCase.case_number }}
+            {{ courtCase.hearing_on && monthDay(courtCase.hearing_on) }}开庭
           </th>
         </tr>
         <tr v-for="row in own" :key="row.key">
@@ -123,7 +140,7 @@ const send = () =>
                   type="radio"
                   :name="row.key"
                   :checked="row.result === result"
-                  @change="change(row.key, { result })"
+                  @change="editAttendanceRow(row.key, { result })"
                 />
                 {{ word }}</label
               >
@@ -135,17 +152,19 @@ const send = () =>
                 :model-value="row.came_on"
                 :label="`${row.label}的传票送达日期`"
                 :latest="session?.today"
-                @update:model-value="change(row.key, { came_on: `${$event ?? ''}` })"
+                @update:model-value="editAttendanceRow(row.key, { came_on: `${$event ?? ''}` })"
               />
             </td>
             <td>
               <select
                 :value="row.way ?? ''"
                 :aria-label="`${row.label}的传票送达方式`"
-                @change="change(row.key, { way: methodIn($event) })"
+                @change="editAttendanceRow(row.key, { way: selectedServiceMethod($event) })"
               >
                 <option value="" disabled>请选择</option>
-                <option v-for="(word, way) in WAYS" :key="way" :value="way">{{ word }}</option>
+                <option v-for="(word, way) in SERVICE_METHODS" :key="way" :value="way">
+                  {{ word }}
+                </option>
               </select>
             </td>
           </template>
@@ -153,34 +172,38 @@ const send = () =>
         </tr>
       </tbody>
     </table>
-    <div v-if="open.length" class="send" :class="{ foot: cases.length > 1 }">
+    <div v-if="unrecordedRows.length" class="send" :class="{ foot: cases.length > 1 }">
       <p class="soft">
         未登记的各行是预填内容：未提交过材料的被告预填为未到庭，传票按起诉状的送达记录预填。请对照庭审笔录和送达回证核对。
       </p>
-      <p v-if="lacksWay.length > 1">
-        {{ lacksWay.length }} 人的送达方式未填，均填为
-        <el-button v-for="(word, way) in WAYS" :key="way" size="small" @click="fillMethods(way)">{{
-          word
-        }}</el-button>
+      <p v-if="rowsWithoutMethod.length > 1">
+        {{ rowsWithoutMethod.length }} 人的送达方式未填，均填为
+        <el-button
+          v-for="(word, way) in SERVICE_METHODS"
+          :key="way"
+          size="small"
+          @click="fillMissingServiceMethods(way)"
+          >{{ word }}</el-button
+        >
       </p>
       <p v-if="refusal" class="refusal" role="alert" tabindex="0">本次均未登记。{{ refusal }}</p>
       <el-button
         type="primary"
         native-type="submit"
-        :disabled="!!lacking.length"
+        :disabled="!!incompleteRows.length"
         :loading="isSending"
-        >登记出庭情况（{{ open.length }} 人）</el-button
+        >登记出庭情况（{{ unrecordedRows.length }} 人）</el-button
       >
-      <span v-if="lacking.length" class="soft">
-        {{ lacking.length }} 名未到庭当事人的传票送达日期或方式未填</span
+      <span v-if="incompleteRows.length" class="soft">
+        {{ incompleteRows.length }} 名未到庭当事人的传票送达日期或方式未填</span
       >
     </div>
   </form>
 </template>
 
-<style scoped src="../cases/cases.css"></style>
-<style scoped src="../ui/fields.css"></style>
-<style scoped src="../sitting/sitting.css"></style>
+<style scoped src="../cases/case-tables.css"></style>
+<style scoped src="../ui/form-fields.css"></style>
+<style scoped src="../hearing-group/hearing-group.css"></style>
 <style scoped>
 table {
   table-layout: fixed;

@@ -4,19 +4,24 @@ import { monthDay } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { hasPermission } from '../../common/session'
 import AttendanceTable from './AttendanceTable.vue'
-import { hasNoPanel, useAttendance } from '../cases/case-queries'
+import { isObstacleListedSeparately, useHearingAttendance } from '../cases/case-queries'
 
-/** Shown from the day of the hearing on: who attended, and the obstacles to a judgment. */
-const props = defineProps<{ organisation: string; reference: string }>()
-const { data, error } = useAttendance(props)
 /**
- * The obstacles to a judgment that a clerk sees. A judge sees none in this panel, because they are
- * listed beside the draft judgment. Decisions that await the judge are left out.
+ * Shows who attended the hearing, and what still prevents a judgment. The panel appears from the
+ * day of the hearing.
+ */
+const props = defineProps<{ organisation: string; reference: string }>()
+const { data, error } = useHearingAttendance(props)
+/**
+ * The obstacles to a judgment that this panel shows to a clerk, without the matters that await the
+ * judge's decision. The list is empty for a judge, who sees the obstacles beside the draft
+ * judgment.
  */
 const obstacles = computed(() =>
   hasPermission('desk.find')
     ? []
-    : (data.value?.obstacles.filter((o) => hasNoPanel(o) && o.code !== 'pending') ?? []),
+    : (data.value?.obstacles.filter((o) => isObstacleListedSeparately(o) && o.code !== 'pending') ??
+      []),
 )
 const summary = computed(() => {
   const parties = data.value?.parties ?? []

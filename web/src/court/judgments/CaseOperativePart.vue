@@ -6,24 +6,27 @@ import { sendAttemptCount } from '../../common/pending-actions'
 import { getDataOrThrow } from '../../common/client'
 import { longDate, formatYuan } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { casePaperUrl, type Case } from '../cases/cases'
+import { caseDocumentUrl, type CourtCase } from '../cases/case-actions'
 import { court } from '../client'
 import OperativePartForm from './OperativePartForm.vue'
 
 /** Shows a decision's operative part (判项), with the judge's form to confirm or correct it. */
-type Schemas = components['schemas']
-const props = defineProps<{ one: Case; operative: NonNullable<Case['operative']> }>()
+type ApiSchemas = components['schemas']
+const props = defineProps<{
+  courtCase: CourtCase
+  operative: NonNullable<CourtCase['operative']>
+}>()
 const URL = '/api/cases/{organisation}/{reference}/operative'
 const path = computed(() => ({
-  organisation: props.one.organisation,
-  reference: props.one.reference,
+  organisation: props.courtCase.organisation,
+  reference: props.courtCase.reference,
 }))
 const part = computed(() => props.operative.confirmed)
 const name = computed(() => (part.value ? '更正判项' : '确认判项'))
-const form = ref<Schemas['OperativeForm']>()
+const form = ref<ApiSchemas['OperativeForm']>()
 const error = ref('')
 
-const open = async (kind?: Schemas['OperativeKind']) => {
+const openOperativePartForm = async (kind?: ApiSchemas['OperativeKind']) => {
   error.value = ''
   try {
     form.value = await getDataOrThrow(
@@ -33,16 +36,19 @@ const open = async (kind?: Schemas['OperativeKind']) => {
     error.value = (refused as Error).message
   }
 }
-/** Sends the form with the case's latest version, so that a retry after a conflict succeeds. */
-const send = (answers: Values) => {
+/**
+ * Sends the operative part with the case's latest version number, so that a retry succeeds after
+ * the server has reported a concurrent change.
+ */
+const submitOperativePart = (answers: Values) => {
   const { kind, version } = form.value!
-  const body = { ...answers, kind, version: Math.max(version, props.one.version) }
+  const body = { ...answers, kind, version: Math.max(version, props.courtCase.version) }
   return getDataOrThrow(court.POST(URL, { params: { path: path.value }, body })).finally(
     () => sendAttemptCount.value++,
   )
 }
 /** Closes the form and scrolls to the top of the page, where the case's next step is shown. */
-const finish = () => {
+const closeFormAndScrollToTop = () => {
   form.value = undefined
   scrollTo(0, 0)
 }
@@ -74,13 +80,13 @@ const facts = computed(() => {
     rows.push(['逾期利率', late.rate + (late.from ? `，自${longDate(late.from)}起` : '')])
   for (const party of part.value.liable) {
     const limit = party.max ?? party.max_principal
-    const most = limit ? `，${party.max ? '最高' : '本金最高'} ${formatYuan(limit)} 元` : ''
-    rows.push([party.name, party.label + most])
+    const limitText = limit ? `，${party.max ? '最高' : '本金最高'} ${formatYuan(limit)} 元` : ''
+    rows.push([party.name, party.label + limitText])
   }
-  const way = fee.direct ? '直接向原告支付' : '向法院交纳'
+  const payee = fee.direct ? '直接向原告支付' : '向法院交纳'
   rows.push([
     '诉讼费',
-    `${formatYuan(fee.total)} 元，被告负担 ${formatYuan(fee.defendants)} 元，${way}`,
+    `${formatYuan(fee.total)} 元，被告负担 ${formatYuan(fee.defendants)} 元，${payee}`,
   ])
   if (part.value.other) rows.push(['其他判项', part.value.other])
   return rows
@@ -99,7 +105,7 @@ const facts = computed(() => {
         v-if="operative.can_confirm && !form"
         class="no-print"
         :type="operative.is_due ? 'primary' : undefined"
-        @click="open()"
+        @click="openOperativePartForm()"
         >{{ name }}</el-button
       >
     </div>
@@ -108,13 +114,17 @@ const facts = computed(() => {
       v-if="form"
       :form="form"
       :name="name"
-      :send="send"
-      @done="finish"
+      :send="submitOperativePart"
+      @done="closeFormAndScrollToTop"
       @close="form = undefined"
     >
       <p class="soft">
         请对照文书逐项核对。确认后判项即发送原告，被告在文书送达后可见。
-        <a v-if="form.paper" :href="casePaperUrl(one, form.paper)" target="_blank" rel="noopener"
+        <a
+          v-if="form.paper"
+          :href="caseDocumentUrl(courtCase, form.paper)"
+          target="_blank"
+          rel="noopener"
           >打开文书</a
         >
       </p>
@@ -122,7 +132,7 @@ const facts = computed(() => {
         <button
           type="button"
           class="plainlink"
-          @click="open(form.kind === 'judgment' ? 'settlement' : 'judgment')"
+          @click="openOperativePartForm(form.kind === 'judgment' ? 'settlement' : 'judgment')"
         >
           改按二审{{ form.kind === 'judgment' ? '调解书' : '判决' }}填写
         </button>
@@ -141,7 +151,7 @@ const facts = computed(() => {
   </section>
 </template>
 
-<style scoped src="../cases/cases.css"></style>
+<style scoped src="../cases/case-tables.css"></style>
 <style scoped>
 .operative {
   display: grid;

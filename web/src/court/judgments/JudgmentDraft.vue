@@ -6,32 +6,34 @@ import { downloadResponseAsFile, getDataOrThrow } from '../../common/client'
 import { formatYuan } from '../../common/format'
 import { useLoad } from '../../common/use-load'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { casePagePath } from '../cases/cases'
+import { casePagePath } from '../cases/case-actions'
 import { court } from '../client'
-import { panelForObstacle } from '../contest/contest'
-import { defendantsAt, type CasePath } from '../defendants/defendants'
-import { useSending } from '../ui/sending'
-import { hasNoPanel } from '../cases/case-queries'
+import { panelIdForJudgmentObstacle } from '../dispute/disputed-issues'
+import { defendantsPagePath, type CaseKey } from '../defendants/defendant-actions'
+import { useFormSubmission } from '../ui/form-submission'
+import { isObstacleListedSeparately } from '../cases/case-queries'
 
 /**
- * Shows the judge the obstacles to a draft judgment with their remedies, the drafting options, and
- * the download. A change of `revision` reloads it. The event `go` names a panel on the
- * disputed-issues page, and `judge` asks the case's page to open the form for the judgment.
+ * Lets the judge set the drafting options and download a draft judgment, and lists whatever still
+ * prevents a draft. The data is reloaded when the prop `revision` changes.
+ *
+ * The event `go` asks the parent to scroll to a panel of the disputed-issues page. The event
+ * `judge` asks it to open the form that records the judgment.
  */
 const props = defineProps<{
-  one: CasePath & { case_number?: string }
+  courtCase: CaseKey & { case_number?: string }
   revision: number | object
-  isOnContest?: boolean
+  isOnDisputePage?: boolean
 }>()
 const emit = defineEmits<{ go: [panel: string]; judge: [] }>()
-type Obstacle = components['schemas']['TrialObstacle']
+type JudgmentObstacle = components['schemas']['TrialObstacle']
 
 const ROUTE = '/api/cases/{organisation}/{reference}/judgment'
-const params = () => ({
-  path: { organisation: props.one.organisation, reference: props.one.reference },
+const caseRequestParams = () => ({
+  path: { organisation: props.courtCase.organisation, reference: props.courtCase.reference },
 })
 const { data, error, reload } = useLoad(() =>
-  getDataOrThrow(court.GET(ROUTE, { params: params() })),
+  getDataOrThrow(court.GET(ROUTE, { params: caseRequestParams() })),
 )
 watch([sendAttemptCount, () => props.revision], reload)
 
@@ -41,40 +43,53 @@ const stored = computed(() => ({
   direct: data.value?.direct ?? false,
 }))
 const choices = reactive({ ...stored.value })
-/** A reload that changes nothing keeps what the judge has typed. */
+/**
+ * Resets the form only when the saved drafting options change, so that reloading the case does not
+ * discard what the judge has typed.
+ */
 watch(
   () => JSON.stringify(stored.value),
   () => Object.assign(choices, stored.value),
 )
 
-const remedyOf = (obstacle: Obstacle): { word: string; to: string } | undefined => {
+const linkToResolveObstacle = (
+  obstacle: JudgmentObstacle,
+): { label: string; to: string } | undefined => {
   const { code, party } = obstacle
-  const panel = panelForObstacle(obstacle)
-  const contest = `${casePagePath(props.one)}/contest`
-  if (panel) return { word: '作出认定', to: `${contest}#${panel}` }
+  const panel = panelIdForJudgmentObstacle(obstacle)
+  const disputePagePath = `${casePagePath(props.courtCase)}/contest`
+  if (panel) return { label: '作出认定', to: `${disputePagePath}#${panel}` }
   if (code === 'no_sum')
-    return props.isOnContest ? undefined : { word: '查看争议焦点', to: contest }
+    return props.isOnDisputePage ? undefined : { label: '查看争议焦点', to: disputePagePath }
   if (code === 'unserved' || (code === 'pending' && party))
-    return { word: '查看被告材料', to: defendantsAt(props.one) }
-  return props.isOnContest ? { word: '查看案件进展', to: casePagePath(props.one) } : undefined
+    return { label: '查看被告材料', to: defendantsPagePath(props.courtCase) }
+  return props.isOnDisputePage
+    ? { label: '查看案件进展', to: casePagePath(props.courtCase) }
+    : undefined
 }
 const obstacles = computed(() =>
   (data.value?.obstacles ?? [])
-    .filter((o) => props.isOnContest || hasNoPanel(o))
-    .map((o) => ({ ...o, panel: panelForObstacle(o), remedy: remedyOf(o) })),
+    .filter((o) => props.isOnDisputePage || isObstacleListedSeparately(o))
+    .map((o) => ({ ...o, panel: panelIdForJudgmentObstacle(o), remedy: linkToResolveObstacle(o) })),
 )
 
 /**
  * The state of the draft's download. The judge's drafting options are saved with each download, so
  * that the saved options always match the last draft.
  */
-const { isSending, refusal, attempt } = useSending()
-const download = () =>
+const { isSending, refusal, attempt } = useFormSubmission()
+const downloadDraftJudgment = () =>
   attempt(async () => {
     if (JSON.stringify(choices) !== JSON.stringify(stored.value))
-      data.value = await getDataOrThrow(court.POST(ROUTE, { params: params(), body: choices }))
-    const name = `${props.one.case_number ?? props.one.reference}判决书草稿.docx`
-    await downloadResponseAsFile(`/api${casePagePath(props.one)}/judgment.docx`, undefined, name)
+      data.value = await getDataOrThrow(
+        court.POST(ROUTE, { params: caseRequestParams(), body: choices }),
+      )
+    const name = `${props.courtCase.case_number ?? props.courtCase.reference}判决书草稿.docx`
+    await downloadResponseAsFile(
+      `/api${casePagePath(props.courtCase)}/judgment.docx`,
+      undefined,
+      name,
+    )
   })
 </script>
 
@@ -87,13 +102,16 @@ const download = () =>
     <ul v-if="obstacles.length" aria-label="判决前须处理的事项">
       <li v-for="(o, i) in obstacles" :key="i">
         <StatusBadge :tone="o.is_warning ? 'info' : 'warn'" plain>{{ o.text }}</StatusBadge>
-        <a v-if="o.panel && isOnContest" :href="`#${o.panel}`" @click.prevent="emit('go', o.panel)"
+        <a
+          v-if="o.panel && isOnDisputePage"
+          :href="`#${o.panel}`"
+          @click.prevent="emit('go', o.panel)"
           >作出认定</a
         >
-        <RouterLink v-else-if="o.remedy" :to="o.remedy.to">{{ o.remedy.word }}</RouterLink>
+        <RouterLink v-else-if="o.remedy" :to="o.remedy.to">{{ o.remedy.label }}</RouterLink>
       </li>
     </ul>
-    <form v-if="data.is_ready && data.fee" @submit.prevent="download">
+    <form v-if="data.is_ready && data.fee" @submit.prevent="downloadDraftJudgment">
       <fieldset class="fields" :disabled="data.is_locked">
         <label
           >履行天数（自判决生效之日起）
@@ -121,7 +139,7 @@ const download = () =>
         :loading="isSending"
         >生成判决书草稿</el-button
       >
-      <el-button v-if="!isOnContest && !data.obstacles.length" @click="emit('judge')"
+      <el-button v-if="!isOnDisputePage && !data.obstacles.length" @click="emit('judge')"
         >登记判决</el-button
       >
       <p class="note">
@@ -132,7 +150,7 @@ const download = () =>
   </section>
 </template>
 
-<style scoped src="../ui/fields.css"></style>
+<style scoped src="../ui/form-fields.css"></style>
 <style scoped>
 section {
   padding: 14px 18px;

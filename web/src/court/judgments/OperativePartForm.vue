@@ -6,15 +6,15 @@ import { askedFields, type Values } from '../../bank/ui/types'
 import StatusBadge from '../../common/StatusBadge.vue'
 
 /**
- * The form for confirming the operative part (确认判项), prefilled by the server. The parent does
- * the sending, so the form also suits bulk pages and forms that enter the decision too. `submit` is
- * exposed for a keyboard shortcut. Input is kept until `form` changes.
+ * The form for confirming a decision's operative part (the court's orders), prefilled by the
+ * server. The parent supplies the function that sends the values, so different pages can reuse the
+ * form. The user's input is kept until the prop `form` changes.
  */
 const props = defineProps<{
   form: Pick<components['schemas']['OperativeForm'], 'fields' | 'comparison'>
   /** The label of the submit button. */
   name: string
-  /** Sends the answers, or throws the server's refusal. */
+  /** Sends the form's values to the server, and throws an error if the server rejects them. */
   send: (answers: Values) => Promise<unknown>
 }>()
 const emit = defineEmits<{ done: []; close: [] }>()
@@ -38,19 +38,21 @@ watch(
 const fields = computed(() => askedFields(props.form.fields, values))
 
 /** Matches the keys of fields that few judgments need. Such fields are folded while empty. */
-const RARE = /^(damages|deducted_until|rates|runs_until|bases|late_)/
-const isRare = ({ key, known, optional }: (typeof fields.value)[number]) => {
+const RARE_FIELD_KEYS = /^(damages|deducted_until|rates|runs_until|bases|late_)/
+const isRarelyNeededField = ({ key, known, optional }: (typeof fields.value)[number]) => {
   const [, place] = /^max\w*\.(\d+)$/.exec(key) ?? []
   const isUnlimited = !!place && ['还款', '不承担责任'].includes(values[`liable.${place}`] ?? '')
   const isNeedless =
     (key === 'uncompared_reason' && props.form.comparison?.is_matching !== false) ||
     (key === 'days' && !!values.instalments)
-  return !!optional && !known && !values[key] && (RARE.test(key) || isUnlimited || isNeedless)
+  return (
+    !!optional && !known && !values[key] && (RARE_FIELD_KEYS.test(key) || isUnlimited || isNeedless)
+  )
 }
-const folded = computed(() => (showsAll.value ? [] : fields.value.filter(isRare)))
+const folded = computed(() => (showsAll.value ? [] : fields.value.filter(isRarelyNeededField)))
 
 /** Passes the form's values to `call`, and shows the error if the server refuses them. */
-const attempt = async (call: (answers: Values) => Promise<unknown>) => {
+const callWithFormValues = async (call: (answers: Values) => Promise<unknown>) => {
   if (isBusy.value) return
   isBusy.value = true
   refusal.value = ''
@@ -64,16 +66,16 @@ const attempt = async (call: (answers: Values) => Promise<unknown>) => {
   }
   isBusy.value = false
 }
-const submit = () =>
-  attempt(async (answers) => {
+const submitOperativePart = () =>
+  callWithFormValues(async (answers) => {
     await props.send(answers)
     emit('done')
   })
-defineExpose({ submit })
+defineExpose({ submit: submitOperativePart })
 </script>
 
 <template>
-  <form :aria-label="name" @submit.prevent="submit" @keydown.esc.stop="emit('close')">
+  <form :aria-label="name" @submit.prevent="submitOperativePart" @keydown.esc.stop="emit('close')">
     <p v-if="form.comparison">
       <StatusBadge :tone="form.comparison.is_matching ? 'info' : 'warn'" plain class="says"
         >预填内容：{{ form.comparison.says }}。</StatusBadge
@@ -93,7 +95,7 @@ defineExpose({ submit })
       <el-button link type="primary" @click="showsAll = true">显示全部栏目</el-button>
       <span class="note">违约金、分笔或分段计息等，文书未涉及的无须填写。</span>
     </p>
-    <slot name="end" :attempt="attempt" />
+    <slot name="end" :attempt="callWithFormValues" />
     <p v-if="refusal" ref="alert" class="refusal" role="alert">{{ refusal }}</p>
     <p>
       <el-button native-type="submit" type="primary" :loading="isBusy">{{ name }}</el-button>

@@ -4,21 +4,22 @@ import { pendingActions, queueAction } from '../../common/pending-actions'
 import { monthDay } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { hasPermission } from '../../common/session'
-import { casePagePath, casePaperUrl, type Step } from '../cases/cases'
-import ChallengeList from './ChallengeList.vue'
-import EnterRuling from './EnterRuling.vue'
-import { nameOf, filingPath } from '../filings/queue'
-import RulingService from './RulingService.vue'
-import { useRulings, type Ruling, type Rulings } from '../cases/case-queries'
+import { casePagePath, caseDocumentUrl, type DocketStep } from '../cases/case-actions'
+import JurisdictionChallengeList from './JurisdictionChallengeList.vue'
+import JurisdictionRulingForm from './JurisdictionRulingForm.vue'
+import { abbreviatePartyNames, filingPagePath } from '../filings/review-queue'
+import ServiceOfRulingTable from './ServiceOfRulingTable.vue'
+import { useCaseRulings, type CourtRuling, type CaseRulingsData } from '../cases/case-queries'
 
 /**
- * Shows a case's pending jurisdiction challenges, then each ruling with its service and its
- * effects. The slot is placed between the rulings that still need action and the others.
+ * Shows a case's pending jurisdiction challenges, and then each ruling with its effects and the
+ * parties on whom it has been served. The slot's content appears after the rulings that still need
+ * action and before the other rulings.
  */
 const props = defineProps<{ organisation: string; reference: string }>()
-defineEmits<{ enter: [known: Step] }>()
-const { data, error } = useRulings(props)
-const entering = shallowRef<{ title: string; isFinal: boolean; known: Partial<Ruling> }>()
+defineEmits<{ enter: [known: DocketStep] }>()
+const { data, error } = useCaseRulings(props)
+const entering = shallowRef<{ title: string; isFinal: boolean; known: Partial<CourtRuling> }>()
 
 const KINDS = {
   jurisdiction: '管辖裁定',
@@ -27,11 +28,17 @@ const KINDS = {
   deemed_withdrawal: '按撤诉处理的裁定',
   other: '裁定',
 }
-const titleOf = ({ kind, result, court = '其他法院' }: Ruling) =>
+const rulingTitle = ({ kind, result, court = '其他法院' }: CourtRuling) =>
   result ? `${KINDS[kind]}：${result === 'rejected' ? '驳回异议' : `移送${court}`}` : KINDS[kind]
 /** The ruling that decides which court hears the case. */
-const forum = computed(() => data.value?.rulings.find((r) => r.kind.startsWith('jurisdiction')))
-const consequenceOf = ({ stage, until, is_on_platform }: Rulings['jurisdiction']) =>
+const jurisdictionRuling = computed(() =>
+  data.value?.rulings.find((r) => r.kind.startsWith('jurisdiction')),
+)
+const describeJurisdictionStage = ({
+  stage,
+  until,
+  is_on_platform,
+}: CaseRulingsData['jurisdiction']) =>
   ({
     unknown: '裁定结果未登记，被告只能看到裁定已送达。',
     unserved: '尚未生效：请送达后登记。答辩期照常计算。',
@@ -44,43 +51,45 @@ const consequenceOf = ({ stage, until, is_on_platform }: Rulings['jurisdiction']
     settled: '举证期限因管辖权异议中止过的，请重新指定。',
   })[stage]
 
-const isOpen = (r: Ruling) =>
-  r === forum.value
-    ? !r.is_complete || !['settled', 'left'].includes(data.value!.jurisdiction.stage)
-    : r.kind !== 'jurisdiction' && r.parties.some((p) => !p.served_on)
+const rulingNeedsAction = (ruling: CourtRuling) =>
+  ruling === jurisdictionRuling.value
+    ? !ruling.is_complete || !['settled', 'left'].includes(data.value!.jurisdiction.stage)
+    : ruling.kind !== 'jurisdiction' && ruling.parties.some((p) => !p.served_on)
 const groups = computed(() => {
   const all = data.value?.rulings ?? []
-  return [all.filter(isOpen), all.filter((r) => !isOpen(r))]
+  return [all.filter(rulingNeedsAction), all.filter((r) => !rulingNeedsAction(r))]
 })
 /** Whether the judgment must wait, because the court's jurisdiction is not settled yet. */
-const isHeld = computed(
+const isJudgmentBlocked = computed(
   () =>
     !!data.value?.challenges.length ||
-    (!!forum.value && data.value?.jurisdiction.stage !== 'settled' && forum.value.is_complete),
+    (!!jurisdictionRuling.value &&
+      data.value?.jurisdiction.stage !== 'settled' &&
+      jurisdictionRuling.value.is_complete),
 )
 
-const complete = (ruling: Ruling) =>
+const openFormToCompleteRuling = (ruling: CourtRuling) =>
   (entering.value = {
     title: '补全裁定的结果和裁定书',
     isFinal: ruling.kind === 'jurisdiction_final',
     known: ruling,
   })
-const enterFinal = () =>
+const openAppellateRulingForm = () =>
   (entering.value = {
     title: '登记二审对管辖权异议的裁定',
     isFinal: true,
-    known: { court: forum.value?.court },
+    known: { court: jurisdictionRuling.value?.court },
   })
-const actsAt = computed(() => `/api${filingPath(props)}/acts`)
-const isTransferHeld = computed(() =>
-  pendingActions.some(({ request: act }) => act.url === actsAt.value),
+const actionsUrl = computed(() => `/api${filingPagePath(props)}/acts`)
+const isTransferPending = computed(() =>
+  pendingActions.some(({ request: act }) => act.url === actionsUrl.value),
 )
-const transfer = ({ defendants, version, jurisdiction }: Rulings) =>
+const queueCaseTransfer = ({ defendants, version, jurisdiction }: CaseRulingsData) =>
   queueAction({
     says: `移送${jurisdiction.court}`,
-    name: nameOf(defendants),
+    name: abbreviatePartyNames(defendants),
     page: casePagePath(props),
-    url: actsAt.value,
+    url: actionsUrl.value,
     body: { act: 'transfer', version },
     before: { url: `/api${casePagePath(props)}`, says: { version } },
   })
@@ -90,47 +99,51 @@ const transfer = ({ defendants, version, jurisdiction }: Rulings) =>
   <p v-if="error">
     <StatusBadge tone="warn">裁定加载失败：{{ error }}</StatusBadge>
   </p>
-  <ChallengeList v-if="data" :one="data" />
+  <JurisdictionChallengeList v-if="data" :court-case="data" />
   <template v-for="(rulings, place) in groups" :key="place">
-    <slot v-if="place" :is-held="isHeld" />
+    <slot v-if="place" :is-judgment-blocked="isJudgmentBlocked" />
     <template v-if="data">
-      <section v-for="(r, i) in rulings" :key="i" class="panel" :aria-label="titleOf(r)">
+      <section v-for="(r, i) in rulings" :key="i" class="panel" :aria-label="rulingTitle(r)">
         <header>
-          <h2>{{ titleOf(r) }}</h2>
+          <h2>{{ rulingTitle(r) }}</h2>
           <span class="soft">{{ monthDay(r.on) }} {{ r.text }}</span>
-          <a v-if="r.sm3" :href="casePaperUrl(data, r.sm3)" target="_blank" rel="noopener"
+          <a v-if="r.sm3" :href="caseDocumentUrl(data, r.sm3)" target="_blank" rel="noopener"
             >裁定书</a
           >
-          <template v-if="r === forum">
-            <p>{{ consequenceOf(data.jurisdiction) }}</p>
-            <el-button v-if="!r.is_complete && hasPermission('desk.rule')" @click="complete(r)"
+          <template v-if="r === jurisdictionRuling">
+            <p>{{ describeJurisdictionStage(data.jurisdiction) }}</p>
+            <el-button
+              v-if="!r.is_complete && hasPermission('desk.rule')"
+              @click="openFormToCompleteRuling(r)"
               >补全裁定</el-button
             >
-            <el-button v-if="data.jurisdiction.stage === 'appealed'" @click="enterFinal"
+            <el-button
+              v-if="data.jurisdiction.stage === 'appealed'"
+              @click="openAppellateRulingForm"
               >登记二审裁定</el-button
             >
             <el-button
               v-if="data.jurisdiction.stage === 'to_transfer' && hasPermission('desk.decide')"
               type="primary"
-              :disabled="isTransferHeld"
-              @click="transfer(data)"
+              :disabled="isTransferPending"
+              @click="queueCaseTransfer(data)"
               >{{ data.jurisdiction.is_on_platform ? '移送案件' : '登记已移送' }}</el-button
             >
           </template>
         </header>
-        <RulingService
-          v-if="r.kind !== 'jurisdiction' || forum?.kind !== 'jurisdiction_final'"
-          :one="data"
+        <ServiceOfRulingTable
+          v-if="r.kind !== 'jurisdiction' || jurisdictionRuling?.kind !== 'jurisdiction_final'"
+          :court-case="data"
           :ruling="r"
           @enter="$emit('enter', $event)"
         />
       </section>
     </template>
   </template>
-  <EnterRuling
+  <JurisdictionRulingForm
     v-if="data && entering"
     v-bind="entering"
-    :one="data"
+    :court-case="data"
     @close="entering = undefined"
   />
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { digitShortcuts, useKeyboardShortcuts } from '../../common/keyboard'
-import type { FilingReviewData } from '../filings/review'
+import type { FilingReviewData } from '../filings/filing-review'
 
 /** Lets the user choose another court. The number keys select among the first ten. */
 const props = defineProps<{ courts: FilingReviewData['courts'] }>()

@@ -1,9 +1,10 @@
 /**
- * Closes the open drop-down lists, except one that contains `at`. Returns true if any was closed.
+ * Closes the open drop-down lists, except one that contains `clickedNode`. Returns true if any list
+ * was closed.
  */
-export const closeDropdowns = (at?: Node): boolean => {
+export const closeDropdowns = (clickedNode?: Node): boolean => {
   const open = [...document.querySelectorAll<HTMLDetailsElement>('details.floating[open]')]
-  const left = open.filter((list) => !at || !list.contains(at))
-  for (const list of left) list.open = false
-  return left.length > 0
+  const toClose = open.filter((list) => !clickedNode || !list.contains(clickedNode))
+  for (const list of toClose) list.open = false
+  return toClose.length > 0
 }

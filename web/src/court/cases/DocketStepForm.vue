@@ -1,0 +1,142 @@
+<script setup lang="ts">
+import { computed, reactive, ref, watch } from 'vue'
+import DayField from '../../common/DayField.vue'
+import { useKeyboardShortcuts } from '../../common/keyboard'
+import { session } from '../../common/session'
+import type { CourtCase, DocketStep } from './case-actions'
+import PartyDomicileQuestion from './PartyDomicileQuestion.vue'
+import PdfFilePicker from '../ui/PdfFilePicker.vue'
+import ActionFormPanel from '../ui/ActionFormPanel.vue'
+
+/**
+ * The form for entering a docket step by hand, when the court's case management system has not
+ * reported it. The server supplies the possible steps and their fields.
+ */
+const props = defineProps<{
+  forms: CourtCase['forms']
+  parties: CourtCase['parties']
+  known: DocketStep
+  isSending: boolean
+  canMediate?: boolean
+}>()
+const emit = defineEmits<{
+  send: [says: string, step: DocketStep, paper?: File]
+  domicile: [party: number, result: string]
+  mediate: []
+  close: []
+}>()
+const today = session.value?.today ?? ''
+const code = ref(props.known.code)
+const input = reactive<Record<string, string | number>>({ on: today, ...props.known })
+const paper = ref<File>()
+const form = computed(() => props.forms.find((f) => f.code === code.value))
+const isHearing = computed(() => code.value === 'hearing')
+watch(code, () => {
+  for (const name of Object.keys(input)) delete input[name]
+  paper.value = undefined
+  input.on = isHearing.value ? '' : today
+})
+/**
+ * The docket steps that record service of a document and start a time limit whose length depends on
+ * whether the party is domiciled in mainland China.
+ */
+const SERVICE_STEP_CODES = ['served', 'jurisdiction_ruled', 'decision_served', 'appeal_served']
+const partyWithUnknownDomicile = computed(() =>
+  SERVICE_STEP_CODES.includes(code.value)
+    ? props.parties.find((p) => `${p.place}` === `${input.party}` && p.domicile_question)
+    : undefined,
+)
+const domicile = ref('')
+watch(
+  () => partyWithUnknownDomicile.value?.place,
+  () => (domicile.value = ''),
+)
+const isComplete = computed(
+  () =>
+    !!form.value &&
+    !!input.on &&
+    (!!paper.value || !form.value.needs_paper) &&
+    form.value.fields.every((f) => !f.is_needed || `${input[f.name] ?? ''}`.trim()),
+)
+/** Whether the entered result is a court-mediated settlement (调解书), which has its own form. */
+const isMediation = computed(() => props.canMediate && input.result === 'mediation')
+const submitDocketStep = () => {
+  if (isMediation.value) return emit('mediate')
+  if (!form.value || !isComplete.value || props.isSending) return
+  const members = ['on', ...form.value.fields.map((f) => f.name)]
+  const step = Object.fromEntries(members.map((name) => [name, `${input[name] ?? ''}`.trim()]))
+  if (partyWithUnknownDomicile.value && domicile.value)
+    emit('domicile', partyWithUnknownDomicile.value.place, domicile.value)
+  emit('send', `登记“${form.value.label}”`, { ...step, code: code.value }, paper.value)
+}
+useKeyboardShortcuts({ Escape: () => emit('close') })
+</script>
+
+<template>
+  <ActionFormPanel
+    name="补录流程节点"
+    title="补录办案系统未同步的流程节点"
+    says="登记后原告即可查看，其期限按所填日期计算。登记有误的，可在流程记录中撤销。"
+    @send="submitDocketStep"
+  >
+    <div class="fields">
+      <label
+        >流程节点<select v-model="code">
+          <option value="" disabled>请选择</option>
+          <option v-for="f in forms" :key="f.code" :value="f.code">{{ f.label }}</option>
+        </select></label
+      >
+      <template v-if="form">
+        <label
+          >{{ isHearing || code === 'heard' ? '开庭日期' : '发生日期'
+          }}<DayField v-model="input.on" :latest="isHearing ? undefined : today"
+        /></label>
+        <label v-for="f in form.fields" :key="f.name" :class="{ wide: f.name === 'text' }"
+          >{{ f.label }}{{ f.is_needed ? '' : '（选填）' }}
+          <select v-if="f.choices" v-model="input[f.name]">
+            <option v-if="!f.is_needed && f.choices.every((c) => c.value)" value="">不选</option>
+            <option v-for="c in f.choices" :key="c.value" :value="c.value">{{ c.label }}</option>
+          </select>
+          <DayField v-else-if="f.kind === 'date'" v-model="input[f.name]" />
+          <input v-else v-model="input[f.name]" :type="f.kind" maxlength="500" />
+        </label>
+        <PartyDomicileQuestion
+          v-if="partyWithUnknownDomicile"
+          v-model="domicile"
+          :name="partyWithUnknownDomicile.label"
+          :why="partyWithUnknownDomicile.domicile_question!"
+        />
+      </template>
+    </div>
+    <p v-if="code === 'sent_up'" class="soft">
+      登记后，上一级法院的立案人员和法官即可查阅、下载本案案卷。撤销该记录的，不能再查阅。
+    </p>
+    <p v-if="code === 'appeal_withdrawn'" class="soft">
+      日期请填二审法院准许撤回或按撤回上诉处理的裁定送达之日。
+    </p>
+    <p v-if="input.result === 'judgment'" class="soft">
+      本人在“争议焦点”中保存的认定将随判决记入流程记录，当事人可见。
+    </p>
+    <p v-if="isMediation" class="soft">调解书须连同分期等条款一并登记，并可先下载草稿。</p>
+    <PdfFilePicker
+      v-else-if="form"
+      :key="code"
+      v-model="paper"
+      :document-name="form?.needs_paper ? '文书' : '附件'"
+    />
+    <template #send>
+      <el-button v-if="isMediation" type="primary" native-type="submit">前往出具调解书</el-button>
+      <el-button
+        v-else
+        type="primary"
+        native-type="submit"
+        :disabled="!isComplete"
+        :loading="isSending"
+        >{{ paper ? '登记并发出文书' : '登记' }}</el-button
+      >
+      <el-button @click="$emit('close')">取消</el-button>
+    </template>
+  </ActionFormPanel>
+</template>
+
+<style scoped src="../ui/form-fields.css"></style>

@@ -1,0 +1,127 @@
+<script setup lang="ts">
+import { computed, nextTick, ref } from 'vue'
+import { longDate, formatYuan } from '../../common/format'
+import StatusBadge from '../../common/StatusBadge.vue'
+import type { JudicialFindingRequest, RepaymentWithRuling } from './disputed-issues'
+import { useFormSubmission } from '../ui/form-submission'
+
+/** The repayments in the plaintiff's records, each of which the judge adopts or declines. */
+const props = defineProps<{
+  repayments: RepaymentWithRuling[]
+  canFind: boolean
+  send: (order: JudicialFindingRequest) => Promise<void>
+}>()
+const RULINGS = {
+  open: '未计入重算的金额',
+  counted: '已计入重算的金额',
+  adopted: '已采纳',
+  declined: '不予采纳',
+}
+/** The most repayments that the server accepts in one request. */
+const REPAYMENTS_PER_REQUEST_MAX = 400
+const openKeys = computed(() =>
+  props.repayments
+    .flatMap((r) => (r.ruling === 'open' ? [r.key] : []))
+    .slice(0, REPAYMENTS_PER_REQUEST_MAX),
+)
+/**
+ * Whether the judge can undo the ruling on this repayment from this list. A repayment that has a
+ * `remark` was accepted as part of the judge's finding on a disputed issue, so it can be undone
+ * only by changing that finding.
+ */
+const canUndoRepaymentRuling = (repayment: RepaymentWithRuling) =>
+  props.canFind &&
+  !repayment.remark &&
+  (repayment.ruling === 'adopted' || repayment.ruling === 'declined')
+const repaymentLabel = (repayment: RepaymentWithRuling) =>
+  `${repayment.kind_label}：${longDate(repayment.on)}，${formatYuan(repayment.amount)} 元`
+
+const list = ref<HTMLElement>()
+const decliningKey = ref('')
+const reason = ref('')
+const askReasonForDeclining = async (repaymentKey: string) => {
+  decliningKey.value = repaymentKey
+  reason.value = ''
+  await nextTick()
+  list.value?.querySelector('textarea')?.focus()
+}
+const { isSending, refusal, attempt } = useFormSubmission()
+const sendRepaymentRuling = (request: JudicialFindingRequest) =>
+  attempt(async () => {
+    await props.send(request)
+    if (request.keys?.includes(decliningKey.value)) decliningKey.value = ''
+  })
+</script>
+
+<template>
+  <div class="rulings">
+    <ul ref="list">
+      <li v-for="r in repayments" :key="r.key">
+        <div class="choices" role="group" :aria-label="repaymentLabel(r)">
+          <span class="what">{{ repaymentLabel(r) }}</span>
+          <template v-if="canFind && r.ruling === 'open'">
+            <StatusBadge tone="warn" plain>待认定</StatusBadge>
+            <el-button type="primary" @click="sendRepaymentRuling({ act: 'adopt', keys: [r.key] })"
+              >采纳</el-button
+            >
+            <el-button :aria-expanded="decliningKey === r.key" @click="askReasonForDeclining(r.key)"
+              >不予采纳</el-button
+            >
+          </template>
+          <b v-else>{{ RULINGS[r.ruling] }}</b>
+          <el-button
+            v-if="canUndoRepaymentRuling(r)"
+            @click="sendRepaymentRuling({ act: 'reopen', keys: [r.key] })"
+            >重新认定</el-button
+          >
+        </div>
+        <p v-if="r.text" class="soft">理由：{{ r.text }}</p>
+        <p v-if="r.remark" class="note">{{ r.remark }}</p>
+        <form
+          v-if="canFind && r.ruling === 'open' && decliningKey === r.key"
+          class="fields"
+          @submit.prevent="sendRepaymentRuling({ act: 'decline', keys: [r.key], text: reason })"
+        >
+          <label class="wide"
+            >不予采纳的理由<textarea v-model="reason" rows="2" maxlength="500" required />
+          </label>
+          <p class="wide">
+            <el-button type="primary" native-type="submit" :loading="isSending"
+              >确认不予采纳</el-button
+            >
+            <el-button @click="decliningKey = ''">取消</el-button>
+          </p>
+        </form>
+      </li>
+    </ul>
+    <p v-if="refusal" class="refusal" role="alert">{{ refusal }}</p>
+    <p v-if="canFind && openKeys.length" class="choices">
+      <el-button
+        v-if="openKeys.length > 1"
+        @click="sendRepaymentRuling({ act: 'adopt', keys: openKeys })"
+        >采纳待认定的 {{ openKeys.length }} 笔</el-button
+      >
+      <span class="note">采纳的还款从欠款中扣减。全部认定后方可生成判决书草稿。</span>
+    </p>
+  </div>
+</template>
+
+<style scoped src="../ui/form-fields.css"></style>
+<style scoped>
+ul + * {
+  margin-top: 6px;
+}
+ul {
+  border-top: 1px solid var(--line);
+}
+li {
+  padding: 6px 0;
+  border-bottom: 1px solid var(--line);
+}
+.what {
+  margin-right: auto;
+}
+.choices .el-button {
+  margin-left: 0;
+}
+</style>

@@ -1,0 +1,171 @@
+<script setup lang="ts">
+import { computed, reactive, ref } from 'vue'
+import EmptyState from '../../common/EmptyState.vue'
+import { downloadResponseAsFile, getDataOrThrow } from '../../common/client'
+import { formatYuan } from '../../common/format'
+import StatusBadge from '../../common/StatusBadge.vue'
+import { session } from '../../common/session'
+import CaseNumberAndDefendants from '../cases/CaseNumberAndDefendants.vue'
+import { court } from '../client'
+import { useFormSubmission } from '../ui/form-submission'
+import {
+  isAwaitingJudgment,
+  caseKeyString,
+  caseNumberOrReference,
+  pickCaseKeyFields,
+  type ReloadCasesCallback,
+  type HearingGroupCase,
+} from './hearing-group-cases'
+import CaseJudgmentObstacles from './CaseJudgmentObstacles.vue'
+
+/**
+ * Downloads the selected cases' draft judgments as one ZIP. Cases for which no draft can be
+ * generated yet are listed first.
+ */
+const props = defineProps<{ cases: HearingGroupCase[]; refresh: ReloadCasesCallback }>()
+const undecided = computed(() => props.cases.filter(isAwaitingJudgment))
+const ready = computed(() =>
+  undecided.value.filter((courtCase) => courtCase.draft && !courtCase.is_colleagues),
+)
+const blocked = computed(() =>
+  undecided.value.filter((courtCase) => !ready.value.includes(courtCase)),
+)
+
+const { isSending, refusal, attempt } = useFormSubmission()
+const isSaved = ref(false)
+const downloadDraftJudgmentsZip = () =>
+  attempt(async () => {
+    const name = `判决书草稿_${session.value?.today}.zip`
+    await downloadResponseAsFile(
+      '/api/judgments/drafts',
+      { cases: undecided.value.map(pickCaseKeyFields) },
+      name,
+    )
+    isSaved.value = true
+    // Reload the cases. The server leaves a case out of the ZIP if something now blocks its
+    // judgment, and the page must show this.
+    await props.refresh(undecided.value)
+  })
+
+const choices = reactive({ days: '10', direct: false })
+const isChoosing = ref(false)
+/**
+ * Saves the chosen drafting options for every case that is ready for a draft judgment. Each case
+ * keeps its existing split of the court fee.
+ */
+const applyDraftOptionsToAllCases = () =>
+  attempt(async () => {
+    for (const courtCase of ready.value) {
+      const body = { ...choices, fee: courtCase.draft?.fee ?? '' }
+      await getDataOrThrow(
+        court.POST('/api/cases/{organisation}/{reference}/judgment', {
+          params: { path: pickCaseKeyFields(courtCase) },
+          body,
+        }),
+      ).catch((refused: Error) => {
+        throw new Error(`${caseNumberOrReference(courtCase)}及其后的案件未修改：${refused.message}`)
+      })
+      await props.refresh([courtCase])
+    }
+    isChoosing.value = isSaved.value = false
+  })
+</script>
+
+<template>
+  <EmptyState
+    v-if="!undecided.length"
+    kind="empty"
+    title="暂无待判决的案件"
+    says="本批案件均已登记判决，或不在此办理。"
+  />
+  <div v-else>
+    <form v-if="isChoosing" class="bar" @submit.prevent="applyDraftOptionsToAllCases">
+      <label
+        >履行天数<input v-model="choices.days" class="days" inputmode="numeric" required
+      /></label>
+      <label
+        ><input v-model="choices.direct" type="checkbox" />原告同意由被告直接向其支付受理费</label
+      >
+      <el-button type="primary" native-type="submit" :loading="isSending"
+        >用于 {{ ready.length }} 件</el-button
+      >
+      <el-button text :disabled="isSending" @click="isChoosing = false">取消</el-button>
+    </form>
+    <div v-else class="bar">
+      <el-button
+        type="primary"
+        :disabled="!ready.length"
+        :loading="isSending"
+        @click="downloadDraftJudgmentsZip"
+        >下载 {{ ready.length }} 份草稿</el-button
+      >
+      <el-button :disabled="!ready.length || isSending" @click="isChoosing = true"
+        >修改履行期限和受理费交纳方式</el-button
+      >
+      <span class="soft" role="status">{{
+        isSaved
+          ? '草稿已下载。请审阅修改，删去“草稿”字样，签发盖章后上传 PDF。'
+          : '草稿仅本人可见，标有【请补充】之处须补写。'
+      }}</span>
+    </div>
+    <p v-if="refusal" class="bar refusal" role="alert">{{ refusal }}</p>
+    <table v-if="blocked.length" class="grid" aria-label="不能生成草稿的案件">
+      <thead>
+        <tr>
+          <th scope="col" class="case">不能生成草稿（{{ blocked.length }} 件）</th>
+          <th scope="col">待处理事项</th>
+        </tr>
+      </thead>
+      <tbody>
+        <tr v-for="courtCase in blocked" :key="caseKeyString(courtCase)">
+          <td><CaseNumberAndDefendants :court-case="courtCase" /></td>
+          <td>
+            <StatusBadge v-if="courtCase.is_colleagues" tone="warn" plain
+              >本案由{{ courtCase.judge }}承办</StatusBadge
+            >
+            <CaseJudgmentObstacles v-else :court-case="courtCase" />
+          </td>
+        </tr>
+      </tbody>
+    </table>
+    <table v-if="ready.length" class="grid" aria-label="可生成草稿的案件">
+      <thead>
+        <tr>
+          <th scope="col" class="case">可生成草稿（{{ ready.length }} 件）</th>
+          <th scope="col" class="sum right">标的额（元）</th>
+          <th scope="col" class="sum right">拟判金额（元）</th>
+          <th scope="col">履行期限和受理费</th>
+        </tr>
+      </thead>
+      <tbody>
+        <tr v-for="courtCase in ready" :key="caseKeyString(courtCase)">
+          <td><CaseNumberAndDefendants :court-case="courtCase" /></td>
+          <td class="num right">{{ courtCase.amount && formatYuan(courtCase.amount) }}</td>
+          <td class="num right">{{ formatYuan(courtCase.draft!.total) }}</td>
+          <td>
+            生效后 {{ courtCase.draft!.days }} 日内；受理费{{
+              courtCase.draft!.direct ? '直接向原告支付' : '向法院交纳'
+            }}
+            <CaseJudgmentObstacles v-if="courtCase.obstacles.length" :court-case="courtCase" />
+          </td>
+        </tr>
+      </tbody>
+    </table>
+  </div>
+</template>
+
+<style scoped src="../cases/case-tables.css"></style>
+<style scoped src="../ui/form-fields.css"></style>
+<style scoped src="./hearing-group.css"></style>
+<style scoped>
+.sum {
+  width: 140px;
+}
+.bar label input.days:not([type]) {
+  width: 80px;
+}
+.bar.refusal {
+  margin: 0;
+  white-space: pre-line;
+}
+</style>
