@@ -26,7 +26,7 @@ export const routes: RouteRecordRaw[] = [
   { path: '/cases', component: () => import('./cases/ActiveCaseList.vue') },
   { path: '/cases/imports', component: () => import('./case-system/CasesToImport.vue') },
   { path: '/cases/judgments', component: () => import('./judgments/CasesAwaitingJudgment.vue') },
-  { path: '/cases/sitting', component: () => import('./hearing-group/BulkJudgmentPage.vue') },
+  { path: '/cases/sitting', component: () => import('./joint-hearing/BulkJudgmentPage.vue') },
   {
     path: '/cases/:organisation/:reference',
     component: () => import('./cases/CasePage.vue'),

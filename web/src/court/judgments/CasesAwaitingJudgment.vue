@@ -11,11 +11,11 @@ import CaseNumberAndDefendants from '../cases/CaseNumberAndDefendants.vue'
 import { court } from '../client'
 import {
   caseKeyString,
-  HEARING_GROUP_CASES_MAX,
+  JOINT_HEARING_CASES_MAX,
   bulkJudgmentRoute,
-  useHearingGroupCaseLoader,
-} from '../hearing-group/hearing-group-cases'
-import CaseJudgmentObstacles from '../hearing-group/CaseJudgmentObstacles.vue'
+  useJointHearingCaseLoader,
+} from '../joint-hearing/joint-hearing-cases'
+import CaseJudgmentObstacles from '../joint-hearing/CaseJudgmentObstacles.vue'
 
 /**
  * The stages by which the user can filter the cases awaiting judgment. The filters are kept in the
@@ -45,22 +45,22 @@ const filtered = computed(() =>
   ),
 )
 const pages = computed(() =>
-  Math.max(1, Math.ceil(filtered.value.length / HEARING_GROUP_CASES_MAX)),
+  Math.max(1, Math.ceil(filtered.value.length / JOINT_HEARING_CASES_MAX)),
 )
 const page = computed(() =>
   Math.min(pages.value, Math.max(1, Math.floor(Number(route.query.page)) || 1)),
 )
 const rows = computed(() =>
   filtered.value.slice(
-    (page.value - 1) * HEARING_GROUP_CASES_MAX,
-    page.value * HEARING_GROUP_CASES_MAX,
+    (page.value - 1) * JOINT_HEARING_CASES_MAX,
+    page.value * JOINT_HEARING_CASES_MAX,
   ),
 )
 const setListFiltersInUrl = (query: Record<string, string | number>) =>
   router.replace({ query: { ...route.query, page: undefined, ...query } })
 const selectedOptionValue = (event: Event) => (event.target as HTMLSelectElement).value
 
-const { loaded, errors, refresh, cancel } = useHearingGroupCaseLoader()
+const { loaded, errors, refresh, cancel } = useJointHearingCaseLoader()
 const chosen = ref<string[]>([])
 watch(
   () => rows.value.map(caseKeyString).join(),
@@ -179,7 +179,7 @@ const startBulkJudgment = () =>
           <el-button type="primary" :disabled="!chosen.length" @click="startBulkJudgment"
             >批量办理{{ chosen.length ? ` ${chosen.length} 件` : '' }}</el-button
           >
-          <span class="soft">勾选本页的案件，一次至多 {{ HEARING_GROUP_CASES_MAX }} 件。</span>
+          <span class="soft">勾选本页的案件，一次至多 {{ JOINT_HEARING_CASES_MAX }} 件。</span>
           <span v-if="group.total > group.rows.length" class="soft"
             >仅列出最早的 {{ group.rows.length }} 件。</span
           >
@@ -207,7 +207,7 @@ const startBulkJudgment = () =>
 
 <style scoped src="../cases/case-tables.css"></style>
 <style scoped src="../ui/form-fields.css"></style>
-<style scoped src="../hearing-group/hearing-group.css"></style>
+<style scoped src="../joint-hearing/joint-hearing.css"></style>
 <style scoped>
 .tick {
   width: 44px;

@@ -9,15 +9,15 @@ import {
   isAwaitingJudgment,
   hasUnconfirmedOperativePart,
   needsJudgmentUpload,
-  type HearingGroupCase,
-} from './hearing-group-cases'
+  type JointHearingCase,
+} from './joint-hearing-cases'
 
 /**
  * Lists what must still be done before a case's judgment is issued and served. Each item links to
  * the page where the user can do it.
  */
-const props = defineProps<{ courtCase: HearingGroupCase }>()
-type JudgmentObstacle = HearingGroupCase['obstacles'][number]
+const props = defineProps<{ courtCase: JointHearingCase }>()
+type JudgmentObstacle = JointHearingCase['obstacles'][number]
 
 const linkToResolveObstacle = (obstacle: JudgmentObstacle): [name: string, to: string] => {
   const { code, party } = obstacle

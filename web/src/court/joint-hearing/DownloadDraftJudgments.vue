@@ -14,15 +14,15 @@ import {
   caseNumberOrReference,
   pickCaseKeyFields,
   type ReloadCasesCallback,
-  type HearingGroupCase,
-} from './hearing-group-cases'
+  type JointHearingCase,
+} from './joint-hearing-cases'
 import CaseJudgmentObstacles from './CaseJudgmentObstacles.vue'
 
 /**
  * Downloads the selected cases' draft judgments as one ZIP. Cases for which no draft can be
  * generated yet are listed first.
  */
-const props = defineProps<{ cases: HearingGroupCase[]; refresh: ReloadCasesCallback }>()
+const props = defineProps<{ cases: JointHearingCase[]; refresh: ReloadCasesCallback }>()
 const undecided = computed(() => props.cases.filter(isAwaitingJudgment))
 const ready = computed(() =>
   undecided.value.filter((courtCase) => courtCase.draft && !courtCase.is_colleagues),
@@ -156,7 +156,7 @@ const applyDraftOptionsToAllCases = () =>
 
 <style scoped src="../cases/case-tables.css"></style>
 <style scoped src="../ui/form-fields.css"></style>
-<style scoped src="./hearing-group.css"></style>
+<style scoped src="./joint-hearing.css"></style>
 <style scoped>
 .sum {
   width: 140px;

@@ -11,14 +11,14 @@ import {
   needsJudgmentUpload,
   pickCaseKeyFields,
   type ReloadCasesCallback,
-  type HearingGroupCase,
-} from './hearing-group-cases'
+  type JointHearingCase,
+} from './joint-hearing-cases'
 
 /**
  * Uploads the judgments' PDFs one by one, so that progress is visible and a refused file does not
  * block the others.
  */
-const props = defineProps<{ cases: HearingGroupCase[]; refresh: ReloadCasesCallback }>()
+const props = defineProps<{ cases: JointHearingCase[]; refresh: ReloadCasesCallback }>()
 interface RejectedUpload {
   file: File
   errorMessage: string
@@ -158,7 +158,7 @@ const picker = ref<HTMLInputElement>()
 
 <style scoped src="../cases/case-tables.css"></style>
 <style scoped src="../ui/form-fields.css"></style>
-<style scoped src="./hearing-group.css"></style>
+<style scoped src="./joint-hearing.css"></style>
 <style scoped>
 .hint {
   padding: 0 12px 12px;

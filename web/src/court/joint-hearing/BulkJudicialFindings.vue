@@ -14,26 +14,26 @@ import {
   caseKeyString,
   needsJudicialFinding,
   type ReloadCasesCallback,
-  type HearingGroupCase,
-} from './hearing-group-cases'
+  type JointHearingCase,
+} from './joint-hearing-cases'
 
 /**
  * Lists, for the selected cases, the judicial findings that the judge can make with one click. The
  * judge makes all other findings on each case's disputed-issues page.
  */
-const props = defineProps<{ cases: HearingGroupCase[]; refresh: ReloadCasesCallback }>()
-type OneClickFindingIssue = HearingGroupCase['topics'][number]
+const props = defineProps<{ cases: JointHearingCase[]; refresh: ReloadCasesCallback }>()
+type OneClickFindingIssue = JointHearingCase['topics'][number]
 const rows = computed(() =>
   props.cases.filter(
     (courtCase) =>
       courtCase.liabilities.length || courtCase.topics.length || needsJudicialFinding(courtCase),
   ),
 )
-const countFindingsNeedingFullReview = (courtCase: HearingGroupCase) =>
+const countFindingsNeedingFullReview = (courtCase: JointHearingCase) =>
   courtCase.obstacles.filter((o) => o.code === 'finding').length -
   courtCase.liabilities.filter((liability) => liability.is_open).length -
   courtCase.topics.filter((topic) => !topic.finding).length
-const findUnruledRepaymentObstacle = (courtCase: HearingGroupCase) =>
+const findUnruledRepaymentObstacle = (courtCase: JointHearingCase) =>
   courtCase.obstacles.find((o) => o.code === 'repayment')
 
 /**
@@ -41,7 +41,7 @@ const findUnruledRepaymentObstacle = (courtCase: HearingGroupCase) =>
  * the next open finding in it, so that the judge can continue with Enter.
  */
 const body = ref<HTMLElement>()
-const focusNextOpenFinding = async (courtCase: HearingGroupCase) => {
+const focusNextOpenFinding = async (courtCase: JointHearingCase) => {
   await props.refresh([courtCase])
   await nextTick()
   const at = rows.value.findIndex((row) => caseKeyString(row) === caseKeyString(courtCase))
@@ -56,7 +56,7 @@ const focusNextOpenFinding = async (courtCase: HearingGroupCase) => {
 
 const sending = reactive(new Set<string>())
 const refusals = reactive(new Map<string, string>())
-const saveIssueAsProved = async (courtCase: HearingGroupCase, topic: OneClickFindingIssue) => {
+const saveIssueAsProved = async (courtCase: JointHearingCase, topic: OneClickFindingIssue) => {
   const key = caseKeyString(courtCase)
   if (sending.has(key)) return
   sending.add(key)
@@ -154,7 +154,7 @@ const findingResultLabel = (topic: OneClickFindingIssue) =>
 
 <style scoped src="../cases/case-tables.css"></style>
 <style scoped src="../ui/form-fields.css"></style>
-<style scoped src="./hearing-group.css"></style>
+<style scoped src="./joint-hearing.css"></style>
 <style scoped>
 tr {
   scroll-margin: 120px;

@@ -13,9 +13,9 @@ import {
   needsJudicialFinding,
   needsJudgmentUpload,
   hasUnservedJudgment,
-  HEARING_GROUP_CASES_MAX,
-  useHearingGroupCaseLoader,
-} from './hearing-group-cases'
+  JOINT_HEARING_CASES_MAX,
+  useJointHearingCaseLoader,
+} from './joint-hearing-cases'
 import ConfirmOperativeParts from './ConfirmOperativeParts.vue'
 import DownloadDraftJudgments from './DownloadDraftJudgments.vue'
 import BulkJudicialFindings from './BulkJudicialFindings.vue'
@@ -38,8 +38,8 @@ const STEPS = [
 const route = useRoute()
 const router = useRouter()
 const paths = parseCaseKeysFromQuery(route.query)
-const isValid = paths.length > 0 && paths.length <= HEARING_GROUP_CASES_MAX
-const { loaded, errors, refresh } = useHearingGroupCaseLoader()
+const isValid = paths.length > 0 && paths.length <= JOINT_HEARING_CASES_MAX
+const { loaded, errors, refresh } = useJointHearingCaseLoader()
 const cases = computed(() => paths.flatMap((path) => loaded.get(caseKeyString(path)) ?? []))
 const failed = computed(() => paths.filter((path) => errors.has(caseKeyString(path))))
 const apart = computed(() => cases.value.filter((courtCase) => courtCase.stage === 'apart'))
@@ -82,7 +82,7 @@ const reloadCasesAfterAttendance = async () => {
     v-if="!isValid"
     kind="error"
     title="未选择案件"
-    :says="`请在“待判决”中勾选案件，一次至多 ${HEARING_GROUP_CASES_MAX} 件。`"
+    :says="`请在“待判决”中勾选案件，一次至多 ${JOINT_HEARING_CASES_MAX} 件。`"
     ><RouterLink to="/cases/judgments">返回待判决</RouterLink></EmptyState
   >
   <template v-else>
@@ -169,7 +169,7 @@ const reloadCasesAfterAttendance = async () => {
 
 <style scoped src="../cases/case-header.css"></style>
 <style scoped src="../ui/tabs.css"></style>
-<style scoped src="./hearing-group.css"></style>
+<style scoped src="./joint-hearing.css"></style>
 <style scoped>
 .tabs {
   position: sticky;

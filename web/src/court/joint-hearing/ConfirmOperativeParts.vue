@@ -18,15 +18,15 @@ import {
   caseNumberOrReference,
   pickCaseKeyFields,
   type ReloadCasesCallback,
-  type HearingGroupCase,
-} from './hearing-group-cases'
+  type JointHearingCase,
+} from './joint-hearing-cases'
 
 /**
  * Lets the judge confirm each judgment's operative part (the court's orders) beside its PDF, one
  * case at a time. The key Y confirms only after the PDF has been displayed. If the prefilled values
  * are incomplete or do not match the PDF, Y opens the form for editing instead.
  */
-const props = defineProps<{ cases: HearingGroupCase[]; refresh: ReloadCasesCallback }>()
+const props = defineProps<{ cases: JointHearingCase[]; refresh: ReloadCasesCallback }>()
 const URL = '/api/cases/{organisation}/{reference}/operative'
 const waiting = computed(() => props.cases.filter(hasUnconfirmedOperativePart))
 const requestedIndex = ref(0)
@@ -221,7 +221,7 @@ useKeyboardShortcuts({
 </template>
 
 <style scoped src="../ui/form-fields.css"></style>
-<style scoped src="./hearing-group.css"></style>
+<style scoped src="./joint-hearing.css"></style>
 <style scoped>
 .confirm {
   display: grid;

@@ -6,11 +6,11 @@ import { court } from '../client'
 import type { CaseKey } from '../defendants/defendant-actions'
 
 /**
- * One case in a hearing group, which is a set of cases that a judge decides in bulk. A group is
+ * One case in a joint hearing, which is a set of cases that a judge decides in bulk. A group is
  * defined only by the list of cases in the page's URL, and its progress is read from their dockets.
  */
-export type HearingGroupCase = components['schemas']['SittingCase']
-export const HEARING_GROUP_CASES_MAX = 50
+export type JointHearingCase = components['schemas']['SittingCase']
+export const JOINT_HEARING_CASES_MAX = 50
 
 export const caseKeyString = (courtCase: CaseKey): string =>
   `${courtCase.organisation}/${courtCase.reference}`
@@ -31,23 +31,23 @@ export const parseCaseKeysFromQuery = (query: LocationQuery): CaseKey[] =>
     return organisation && reference ? [{ organisation, reference }] : []
   })
 
-export const isAwaitingJudgment = (courtCase: HearingGroupCase): boolean =>
+export const isAwaitingJudgment = (courtCase: JointHearingCase): boolean =>
   courtCase.stage === 'scheduled' || courtCase.stage === 'heard'
-export const hasUnrecordedAttendance = ({ attendance }: HearingGroupCase): boolean =>
+export const hasUnrecordedAttendance = ({ attendance }: JointHearingCase): boolean =>
   !!attendance?.is_due && attendance.parties.some((row) => !row.is_entered)
-export const needsJudicialFinding = (courtCase: HearingGroupCase): boolean =>
+export const needsJudicialFinding = (courtCase: JointHearingCase): boolean =>
   courtCase.obstacles.some((o) => o.code === 'finding' || o.code === 'repayment')
-export const needsJudgmentUpload = (courtCase: HearingGroupCase): boolean =>
+export const needsJudgmentUpload = (courtCase: JointHearingCase): boolean =>
   isAwaitingJudgment(courtCase) || courtCase.judgment?.has_paper === false
-export const hasUnconfirmedOperativePart = (courtCase: HearingGroupCase): boolean =>
+export const hasUnconfirmedOperativePart = (courtCase: JointHearingCase): boolean =>
   courtCase.judgment?.is_confirmed === false
-export const hasUnservedJudgment = (courtCase: HearingGroupCase): boolean =>
+export const hasUnservedJudgment = (courtCase: JointHearingCase): boolean =>
   !!courtCase.judgment?.parties.some((party) => !party.served_on)
 
 export type ReloadCasesCallback = (cases: CaseKey[]) => Promise<void>
-interface HearingGroupCaseLoader {
+interface JointHearingCaseLoader {
   /** The loaded cases, keyed by "organisation/reference". The error messages use the same keys. */
-  loaded: Map<string, HearingGroupCase>
+  loaded: Map<string, JointHearingCase>
   errors: Map<string, string>
   refresh: ReloadCasesCallback
   /** Stops loading: the cases that have not been requested yet are skipped. */
@@ -58,9 +58,9 @@ interface HearingGroupCaseLoader {
  * Loads the cases that a judge decides in bulk, two at a time. The server recalculates the claim
  * for each case, so more parallel requests would tie up its threads and the browser's connections.
  */
-export const useHearingGroupCaseLoader = (): HearingGroupCaseLoader => {
+export const useJointHearingCaseLoader = (): JointHearingCaseLoader => {
   const AT_ONCE = 2
-  const loaded = shallowReactive(new Map<string, HearingGroupCase>())
+  const loaded = shallowReactive(new Map<string, JointHearingCase>())
   const errors = shallowReactive(new Map<string, string>())
   const newest = new Map<string, symbol>()
   let generation = 0

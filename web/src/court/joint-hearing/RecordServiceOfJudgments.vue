@@ -10,8 +10,8 @@ import { casePagePath } from '../cases/case-actions'
 import {
   caseKeyString,
   type ReloadCasesCallback,
-  type HearingGroupCase,
-} from './hearing-group-cases'
+  type JointHearingCase,
+} from './joint-hearing-cases'
 import { ROLES, SERVICE_METHODS } from '../cases/case-queries'
 
 /**
@@ -19,7 +19,7 @@ import { ROLES, SERVICE_METHODS } from '../cases/case-queries'
  * run from these dates. Each row is a separate docket entry, and a refused row keeps its input and
  * shows the reason.
  */
-const props = defineProps<{ cases: HearingGroupCase[]; refresh: ReloadCasesCallback }>()
+const props = defineProps<{ cases: JointHearingCase[]; refresh: ReloadCasesCallback }>()
 interface ServiceDateAndMethod {
   on?: string
   method?: string
@@ -57,7 +57,7 @@ const fillRowsForRole = (fits: (role: string) => boolean) => {
 const isSending = ref(false)
 const entered = ref(0)
 const recordServiceOnParty = async (
-  courtCase: HearingGroupCase,
+  courtCase: JointHearingCase,
   row: ServiceDateAndMethod & { key: string; party: number },
 ) => {
   const text = row.method ? `${row.method}送达` : ''
@@ -183,7 +183,7 @@ const selectedOptionValue = (event: Event) => (event.target as HTMLSelectElement
 
 <style scoped src="../cases/case-tables.css"></style>
 <style scoped src="../ui/form-fields.css"></style>
-<style scoped src="./hearing-group.css"></style>
+<style scoped src="./joint-hearing.css"></style>
 <style scoped>
 .grid td:not([rowspan]) {
   vertical-align: middle;
